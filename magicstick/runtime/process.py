@@ -103,16 +103,27 @@ class Leadership:
 
     @asynccontextmanager
     async def kept(self, before_release: Callable[[], Awaitable[None]] | None = None) -> AsyncIterator[None]:
-        """The lease is taken and kept around the block, and released after it."""
+        """The lease is taken and kept around the block, and released after it.
+
+        A cancellation from outside does not reach the lease: no successor may begin while writes drain.
+        """
+        keeping = anyio.CancelScope(shield=True)
+
+        async def keep() -> None:
+            with keeping:
+                await self.lease.run()
+
         async with anyio.create_task_group() as group:
-            group.start_soon(self.lease.run)
+            group.start_soon(keep)
             try:
                 yield
             finally:
-                if before_release is not None:
-                    with anyio.CancelScope(shield=True):
-                        await before_release()
-                group.cancel_scope.cancel()
+                try:
+                    if before_release is not None:
+                        with anyio.CancelScope(shield=True):
+                            await before_release()
+                finally:
+                    keeping.cancel()
 
     async def work(self, works: Iterable[Callable[[], Coroutine[Any, Any, None]]]) -> None:
         """Run all of them whenever, and only while, the lease is held."""

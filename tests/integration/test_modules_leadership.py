@@ -8,8 +8,10 @@ import pytest
 
 from hack.devcluster import DevCluster
 from hack.devcluster.audit import AuditMark
+from tests.support.faultproxy import Call, Hold
 from tests.support.operator import RunningOperator, operator
 from tests.support.oracles import assert_settled
+from tests.support.polling import until
 from tests.support.world import World, corner
 
 pytestmark = pytest.mark.anyio
@@ -58,3 +60,33 @@ async def test_only_the_holder_of_the_lease_ever_writes(control_plane: DevCluste
                 await world.until_phase("gamma", "Ready")
                 await assert_settled(world)
                 assert writers(world, mark) == [ONE, TWO, THREE]
+
+
+async def test_the_lease_is_kept_while_the_last_writes_drain(control_plane: DevCluster) -> None:
+    def applies(call: Call) -> bool:
+        return call.mutating and "/kustomizations/" in call.path
+
+    def renewals() -> int:
+        return sum(call.mutating and "/leases/" in call.path for call in running.proxy.calls)
+
+    async def under_way() -> bool:
+        return slow.held > 0
+
+    async def renewed() -> bool:
+        return renewals() > before + 2  # a release and one renewal that was on its way are not enough
+
+    slow = Hold()
+    async with (
+        corner(control_plane) as world,
+        operator(world, leader_election=True, lease_retry_seconds=0.2) as running,
+    ):
+        with running.proxy.fault(slow, when=applies):
+            await world.activate("alpha")
+            await until("a write is under way", under_way)
+            stopping, before = asyncio.create_task(running.stop()), renewals()
+            await until("the lease is renewed meanwhile", renewed)
+            assert running.manager.lease.held
+            slow.release()
+            await stopping
+        assert not running.manager.lease.held
+        await world.mirror.until("the write has arrived", lambda: world.child("app-alpha"))
