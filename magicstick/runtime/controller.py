@@ -212,6 +212,8 @@ class Controller(Generic[Obs]):
 
     def _back_off(self, key: ObjectKey, result: Result) -> None:
         first_s, least_s = self.declaration.backoff_s, result.after_s or 0.0
+        if result.throttled:
+            self.queue.hold(key, least_s)
         if first_s is None or result.brief:
             self.queue.add_backoff(key, at_least_s=least_s)
             return

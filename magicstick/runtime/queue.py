@@ -11,6 +11,7 @@ Guarantees
       starve them.
     - Of several delayed adds of a key the earliest counts. An immediate add cancels the delay; only a
       LOW one waits for a back-off to end, since it brings no news.
+    - A key on `hold` is not handed out before its time, whatever adds it.
 
 Assumes one event loop; every method but `get` returns at once. Operations are O(log n) in the number of
 keys, those for metrics O(n).
@@ -171,6 +172,7 @@ class WorkQueue(Generic[K]):
         self._timer: Handle | None = None
         self._timer_at = 0.0
         self._failures: dict[K, int] = {}
+        self._held_until: dict[K, float] = {}
         self._getters: deque[asyncio.Future[None]] = deque()
         self._number = 0
         self._closed = False
@@ -228,6 +230,10 @@ class WorkQueue(Generic[K]):
         if key in self._working:
             self._again[key] = min(priority, self._again.get(key, priority))
             return
+        if key in self._held_until and (left_s := self._held_until[key] - self._timers.time()) > 0:
+            self._delay(key, left_s, priority, backoff=False)
+            return
+        self._held_until.pop(key, None)
         entry = self._waiting.get(key)
         if entry is None:
             self._metrics.added()
@@ -259,6 +265,10 @@ class WorkQueue(Generic[K]):
         self._metrics.retried()
         self._delay(key, delay, Priority.LOW, backoff=True)
         return delay
+
+    def hold(self, key: K, for_s: float) -> None:
+        """Whatever adds this key, which the caller works on, takes effect only after `for_s` seconds."""
+        self._held_until[key] = self._timers.time() + for_s
 
     def forget(self, key: K) -> None:
         """The key succeeded, or changed: its next failure starts from the shortest delay."""

@@ -77,6 +77,7 @@ class Result:
         backoff: the pass failed; the delay grows with each failure in a row.
         refused: it failed since the server refuses something, and will until a person changes it.
         brief: it failed since something changed meanwhile, which the next look will find settled.
+        throttled: the server asked for `after_s`, which no news shortens.
     """
 
     outcome: str
@@ -84,6 +85,7 @@ class Result:
     backoff: bool = False
     refused: bool = False
     brief: bool = False
+    throttled: bool = False
 
 
 class WriteNotDeclaredError(Exception):
@@ -124,8 +126,9 @@ class Skeleton(Generic[Obs]):
             result = await self._pass(key)
         except ApiError as error:
             self._reporter.request_failed(key, error)
-            wish_s = error.retry_after_s if isinstance(error, TooManyRequests) else None
-            return Result(type(error).__name__, wish_s, backoff=True, brief=isinstance(error, Conflict))
+            if isinstance(error, TooManyRequests):
+                return Result(type(error).__name__, error.retry_after_s, backoff=True, throttled=True)
+            return Result(type(error).__name__, backoff=True, brief=isinstance(error, Conflict))
         except Exception as error:  # noqa: BLE001 - one object's fault must not reach its neighbours
             await self._reporter.broken(key, error)
             return Result(INTERNAL_ERROR, backoff=True)

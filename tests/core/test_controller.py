@@ -9,7 +9,7 @@ from typing import Any
 import anyio
 import pytest
 
-from magicstick.kube.errors import Forbidden, Unavailable
+from magicstick.kube.errors import Forbidden, TooManyRequests, Unavailable
 from magicstick.kube.informer import InformerState
 from magicstick.kube.kinds import CONFIG_MAP, NODE, ObjectKey
 from magicstick.kube.objects import MetadataOnly, Resource, View
@@ -374,6 +374,18 @@ async def test_a_change_cuts_through_the_backoff_and_resets_it(change: dict[str,
         bench.hands.edit(WIDGET, KEY, **change)
         await bench.idle()
         assert bench.controller.queue.failures(KEY) == 1
+
+
+async def test_f03_no_change_cuts_through_a_pause_that_the_server_asked_for() -> None:
+    bench = Bench()
+    bench.hands.faults = [Fault("apply", GADGET, TooManyRequests("slow down", retry_after_s=30))]
+    bench.widget()
+    async with bench.running():
+        bench.hands.edit(WIDGET, KEY, generation=2)
+        await bench.later(29)
+        assert bench.hands.live(GADGET, KEY) is None
+        await bench.later(2)
+        assert bench.hands.live(GADGET, KEY) is not None
 
 
 async def test_a_ready_dependency_cuts_through_the_backoff() -> None:

@@ -389,3 +389,20 @@ async def test_a_cycle_of_a_queue_with_3000_delayed_keys_is_cheap() -> None:
         queue.add_after(key, 2000.0)
     per_cycle_us = (time.process_time() - begun) / cycles * 1e6
     assert per_cycle_us < 100
+
+
+@pytest.mark.parametrize("priority", Priority)
+async def test_nothing_brings_a_key_on_hold_early_and_nothing_is_lost(
+    queue: WorkQueue[str], clock: VirtualTime, priority: Priority
+) -> None:
+    queue.add("a")
+    queue.hold(await take(queue), 30.0)
+    queue.add("a", priority)
+    queue.done("a")
+    queue.add_after("a", 1.0, priority)
+    clock.advance(29.0)
+    queue.add("a", priority)
+    queue.add("neighbour")
+    assert await drain(queue) == ["neighbour"]
+    clock.advance(1.0)
+    assert await drain(queue) == ["a"]

@@ -167,7 +167,7 @@ async def test_a_closed_fence_is_told_to_nobody(telling: SkeletonBench) -> None:
 
 async def test_the_server_s_wish_for_a_pause_is_the_shortest_delay(bench: SkeletonBench) -> None:
     bench.hands.faults = [Fault("apply", GADGET, TooManyRequests("slow down", retry_after_s=7))]
-    assert await bench.reconcile() == Result("TooManyRequests", 7, backoff=True)
+    assert await bench.reconcile() == Result("TooManyRequests", 7, backoff=True, throttled=True)
 
 
 async def test_a_closed_fence_backs_off_and_writes_nothing_else(bench: SkeletonBench) -> None:
