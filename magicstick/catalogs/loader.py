@@ -144,6 +144,8 @@ class Followed(Generic[C]):
             self.copy = self._absent
         if self.copy is None or self.copy != self._absent:
             self._report(ProblemReason.MISSING, "does not exist")
+        else:
+            self.problem = None
 
     def _take_text(self, text: str) -> None:
         """Text that is in force already is not parsed again."""

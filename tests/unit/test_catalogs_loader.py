@@ -301,6 +301,14 @@ async def test_a_catalog_that_never_could_be_read_is_no_absent_one() -> None:
         assert world.catalogs.usable
 
 
+async def test_no_presets_are_no_problem_either_once_that_can_be_read() -> None:
+    async with running(without(PRESETS), refused=PRESETS) as world:
+        assert world.reason("model-presets") is ProblemReason.UNREADABLE
+        world.server.admit(PRESETS)
+        world.caches.informer(CONFIG_MAP, NAMESPACE, PRESETS).recheck()
+        await world.until(lambda: not world.catalogs.problems)
+
+
 async def test_no_presets_are_no_problem_but_presets_that_vanish_are() -> None:
     async with running(without(PRESETS)) as world:
         assert world.catalogs.presets == PresetCatalog()
