@@ -114,7 +114,7 @@ class ApplianceReconciler:
     ) -> Plan:
         """A default module that cannot be made does not keep the status from telling of the others."""
         log.warning("a write for the Appliance was refused", error=error.message)
-        return report(observation)
+        return report(observation, error=error)
 
     def _entries(self, appliance: Resource) -> Entries:
         """Everything that belongs to the Appliance; of kinds that cannot be read, what was told last."""

@@ -65,6 +65,7 @@ def _causes(subject: Subject, o: ApplianceObservation, sight: Sight) -> Iterator
 def _behind(o: ApplianceObservation, sight: Sight) -> Iterator[Subject]:
     """What the status names, failures first."""
     yield from dict.fromkeys(_subject(each, sight) for each in (*o.entries.failed, *o.entries.waiting))
+    yield from (sight.place(MODULE_ACTIVATION, module) for module in o.seeding.create)
 
 
 def _subject(entry: Entry, sight: Sight) -> Subject:

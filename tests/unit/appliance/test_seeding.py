@@ -6,7 +6,7 @@ import pytest
 
 from magicstick.api import labels
 from magicstick.appliance.seeding import RECORD_LIMIT, seeding
-from magicstick.kube.errors import Forbidden
+from magicstick.kube.errors import ApiError, Forbidden, Unavailable
 from magicstick.kube.objects import Resource
 from tests.support.module_objects import activation, appliance, catalog, shipped_catalog
 from tests.support.module_world import World
@@ -156,12 +156,20 @@ async def test_without_a_catalog_nothing_is_seeded_and_the_record_stays() -> Non
     assert record(there) == ["gpu"]
 
 
-async def test_a_refused_creation_is_not_recorded() -> None:
+@pytest.mark.parametrize(
+    ("error", "phase", "said"),
+    [
+        (Forbidden("over quota", code=403), "Degraded", "over quota"),
+        (Unavailable("away"), "Reconciling", "still to be created"),
+    ],
+)
+async def test_a_failed_creation_is_told_and_not_recorded(error: ApiError, phase: str, said: str) -> None:
     there = world({"litellm": ON})
-    there.refuse = lambda _kind, _body: Forbidden("no", code=403)
+    there.refuse = lambda _kind, _body: error
     await there.look_at_appliance()
     assert record(there) == []
-    assert there.local().status["phase"] == "Ready"
+    assert there.local().status["phase"] == phase
+    assert said in there.local().status["modules"]["litellm"]["message"]
 
 
 def test_what_cannot_be_recorded_is_not_seeded() -> None:
