@@ -49,6 +49,10 @@ class KnowsServed(Protocol):
         """Whether the kind's definition is there, established, and serves the version."""
         ...
 
+    def is_leaving(self, kind: Kind) -> bool:
+        """Whether its definition is being removed."""
+        ...
+
     def subscribe(self, handler: Callable[[str], None]) -> object:
         """Call the handler, with the name of the definition, after each change."""
         ...
@@ -280,6 +284,8 @@ class Caches:
             return None
         if definitions.state is not InformerState.SYNCED:
             return None
+        if self._discovery.is_leaving(kind):
+            return None  # its objects are served while they wait for finalizers, which may be ours
         return self._discovery.is_served(kind)
 
     def _on_discovery(self, definition: str) -> None:

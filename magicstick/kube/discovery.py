@@ -85,8 +85,13 @@ class Discovery:
         definition = self._store.get(ObjectKey("", kind.crd_name))
         return definition is not None and definition.defines(kind) and definition.serves(kind.version)
 
+    def is_leaving(self, kind: Kind) -> bool:
+        """Whether its definition is being removed, which lasts until the last of its objects is gone."""
+        definition = self._store.get(ObjectKey("", kind.crd_name))
+        return definition is not None and definition.metadata.dying
+
     def served(self, kind: Kind) -> bool | None:
-        """The same; None while nothing is known."""
+        """As `is_served`; None while nothing is known."""
         return self.is_served(kind) if kind.built_in or self._store.synced else None
 
     def established(self, crd_name: str) -> bool | None:
@@ -106,8 +111,8 @@ class Discovery:
         self._store.subscribe(changed)
 
 
-def _answers(definition: CrdView | None) -> tuple[bool, frozenset[str]]:
-    """What the questions above get: established, and the versions that are served."""
+def _answers(definition: CrdView | None) -> tuple[bool, bool, frozenset[str]]:
+    """What the questions above get: established, leaving, and the versions that are served."""
     if definition is None or not definition.established:
-        return False, frozenset()
-    return True, frozenset(version.name for version in definition.spec.versions or () if version.served)
+        return False, definition is not None and definition.metadata.dying, frozenset()
+    return True, False, frozenset(each.name for each in definition.spec.versions or () if each.served)

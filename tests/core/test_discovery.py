@@ -163,3 +163,12 @@ def test_the_view_carries_no_schema() -> None:
     """A few hundred definitions with schemas weigh tens of mebibytes."""
     assert len(msgspec.json.encode(definition(5))) < 600
     assert definition(5).metadata.key == ObjectKey("", NAME)
+
+
+def test_a_removal_is_heard_when_it_begins_and_when_it_ends() -> None:
+    world = World(definition(5))
+    assert not world.discovery.is_leaving(WIDGET)
+    world.store.event("MODIFIED", definition(11, dying=True))
+    assert (world.discovery.is_leaving(WIDGET), world.heard) == (True, [NAME])
+    world.store.event("DELETED", definition(12, dying=True))
+    assert (world.discovery.is_leaving(WIDGET), world.heard) == (False, [NAME, NAME])

@@ -9,7 +9,8 @@ import pytest
 
 from hack.bench.process import free_port
 from hack.devcluster import CONTROL_PLANE, DevCluster
-from magicstick.api.kinds import KUSTOMIZATION
+from magicstick.api.kinds import KUSTOMIZATION, MODULE_ACTIVATION
+from tests.support.faultproxy import Answer, touching
 from tests.support.operator import RunningOperator, operator
 from tests.support.oracles import assert_settled, quiet, snapshot, told
 from tests.support.polling import until
@@ -113,6 +114,27 @@ async def test_a_definition_may_come_after_the_operator_and_its_objects(
             await world.until_phase("gamma", "Ready", deadline_s=60.0)
             await assert_settled(world)
             assert snapshot(world) == expected
+
+
+async def test_a_successor_releases_the_objects_that_keep_our_own_definition_from_going() -> None:
+    ours = f"{DEFINITIONS}/{MODULE_ACTIVATION.crd_name}"
+
+    async def gone() -> bool:
+        return not await exists(world, ours)
+
+    # A cluster of its own: in any other, what earlier corners left would keep the definition.
+    with DevCluster.start(CONTROL_PLANE, definitions=definitions()) as cluster:
+        async with corner(cluster) as world:
+            async with operator(world):
+                await ready(world)
+            await world.client.send("DELETE", ours)
+            async with operator(world, wait=False) as running:
+                # The first list fails, so that the next one is asked for in the knowledge of the deletion.
+                with running.proxy.fault(Answer(503), when=touching("moduleactivations"), limit=1):
+                    await until("the definition is gone", gone, deadline_s=2 * GONE_S)
+            assert [each["metadata"]["name"] for each in (await world.client.get(EVERYWHERE))["items"]] == [
+                BASIS
+            ]
 
 
 def definition(name: str, *, port: int | None = None, stored: str = "v1") -> dict[str, Any]:
