@@ -127,7 +127,7 @@ class Manager:
             return
         reads, settings, clock = self._reads, self.settings, self._clock
         catalogs = Catalogs(self.caches, settings)
-        base = platform(reads, catalogs, settings, self.discovery, clock)
+        base = platform(reads, catalogs, settings, self.discovery, clock, catch_up=self.caches.catch_up)
         found = (
             *base.reconcilers,
             *models(base.modules.facts, reads, catalogs, settings, clock, self.seams),

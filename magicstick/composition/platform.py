@@ -9,6 +9,7 @@ from magicstick.gpu.reconciler import HardwareReconciler
 from magicstick.gpu.sightings import DETECTION_SETTLE_S
 from magicstick.kube.discovery import Discovery
 from magicstick.modules.orphans import OrphanReconciler
+from magicstick.modules.ports import CatchUp
 from magicstick.modules.reconciler import ModuleReconciler
 from magicstick.runtime.clock import Clock
 from magicstick.runtime.reads import Reads
@@ -35,12 +36,13 @@ def platform(
     clock: Clock,
     *,
     settle_s: float = DETECTION_SETTLE_S,
+    catch_up: CatchUp | None = None,
 ) -> Platform:
     """The platform's half. `settle_s`: how long a label of a node has to stand before it counts."""
     resync_s = settings.requeue_seconds
     modules = ModuleReconciler(reads, catalogs, settings, discovery)
     facts = HardwareFacts(modules.facts, reads, clock, settle_s=settle_s)
     appliance = ApplianceReconciler(facts, reads, catalogs, resync_s)
-    orphans = OrphanReconciler(modules.facts, reads, catalogs, resync_s)
+    orphans = OrphanReconciler(modules.facts, reads, catalogs, resync_s, catch_up)
     hardware = HardwareReconciler(facts, catalogs, resync_s)
     return Platform(modules, facts, appliance, (modules, orphans, hardware, appliance))

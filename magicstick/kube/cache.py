@@ -265,6 +265,10 @@ class Caches:
                 return found
         raise NotCachedError(f"{kind} {key}")
 
+    async def catch_up(self, kind: Kind, namespace: str) -> None:
+        """`Informer.catch_up` for the informer of a place. Raises like that, and like `informer`."""
+        await self.informer(kind, namespace).catch_up()
+
     def written(self, kind: Kind, obj: Resource) -> None:
         """Take what a write returned into every store that it belongs to."""
         for projection in self._projections.get(kind, ()):

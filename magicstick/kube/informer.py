@@ -209,6 +209,20 @@ class Informer(Generic[V]):
         """There is news about the kind: look at once instead of at the end of the current wait."""
         self._news.set()
 
+    async def catch_up(self) -> None:
+        """List once beside the watch, so that the store lacks nothing that existed when this was called.
+
+        For whoever is about to destroy something because of an absence: a synced store may be behind.
+        Deletions are left to the watch.
+
+        Raises:
+            ApiError: the list could not be completed.
+        """
+        async with self._pages(self._tuning.page_size) as pages:
+            async for page in pages:
+                for item in page.items:
+                    self.store.written(item)
+
     async def run(self) -> None:
         """Keep the store equal to the server's content until cancelled."""
         self._alive_at = self._clock.monotonic()

@@ -2,7 +2,8 @@
 
 That happens when an activation went without its finalizer, or now means another module. Nothing is
 removed unless activations and catalog are known: a list that failed shows no absence, and only the
-catalog tells which names mean one module (spec: modules-and-apps §5.5).
+catalog tells which names mean one module (spec: modules-and-apps §5.5). Nor does the cache alone show
+one: its watch may be behind that of the Kustomizations, so the server is asked before each removal.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -19,7 +20,7 @@ from magicstick.kube.kinds import ObjectKey
 from magicstick.kube.objects import Resource
 from magicstick.modules.facts import ModuleFacts, is_ours, label_of
 from magicstick.modules.plans import removal
-from magicstick.modules.ports import Modules, Reads, WakeUp, on_new_catalog, on_new_state
+from magicstick.modules.ports import CatchUp, Modules, Reads, WakeUp, on_new_catalog, on_new_state
 from magicstick.modules.wakes import identity_changed
 from magicstick.runtime.plan import Plan
 from magicstick.runtime.reconciler import Declaration, Edge
@@ -52,11 +53,27 @@ class OrphanObservation:
     """Whether activations and catalog can be read."""
     claimed: bool
 
+    @property
+    def to_be_removed(self) -> bool:
+        """Whether it is an orphan whose deletion has not begun."""
+        return self.ours and self.known and not self.claimed and not self.kustomization.metadata.dying
+
 
 class OrphanReconciler:
-    """Looks at each Kustomization in Flux's namespace. Writes no status: the object is Flux's."""
+    """Looks at each Kustomization in Flux's namespace. Writes no status: the object is Flux's.
 
-    def __init__(self, facts: ModuleFacts, reads: Reads, catalogs: Modules, resync_s: float) -> None:
+    `catch_up` is None where the caches are a copy that nothing is ahead of.
+    """
+
+    def __init__(
+        self,
+        facts: ModuleFacts,
+        reads: Reads,
+        catalogs: Modules,
+        resync_s: float,
+        catch_up: CatchUp | None = None,
+    ) -> None:
+        self._catch_up = catch_up
         self._facts = facts
         self._reads = reads
         self._catalogs = catalogs
@@ -73,7 +90,14 @@ class OrphanReconciler:
         on_new_state(self._reads, [MODULE_ACTIVATION], lambda: wake(self._facts.kustomizations.keys()))
 
     async def observe(self, key: ObjectKey) -> OrphanObservation | None:
-        """See `runtime.reconciler.Reconciler`."""
+        """See `runtime.reconciler.Reconciler`. Raises the `ApiError` of a failed `catch_up`."""
+        seen = self._seen(key)
+        if seen is None or not seen.to_be_removed or self._catch_up is None:
+            return seen
+        await self._catch_up(MODULE_ACTIVATION, self._facts.site.appliance_namespace)
+        return self._seen(key)
+
+    def _seen(self, key: ObjectKey) -> OrphanObservation | None:
         kustomization = self._facts.kustomizations.get(key)
         if kustomization is None:
             return None

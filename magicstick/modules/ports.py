@@ -1,6 +1,6 @@
 """What modules need of the rest of the operator, as protocols, and how they hear of what no edge tells."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable
 from typing import Any, Protocol
 
 from magicstick.catalogs.modules import ModuleCatalog
@@ -11,6 +11,9 @@ from magicstick.modules.objects import SiteSettings
 
 WakeUp = Callable[[Iterable[ObjectKey]], None]
 """Puts keys into a controller's queue: `runtime.controller.Controller.wake`."""
+
+CatchUp = Callable[[Kind, str], Awaitable[None]]
+"""Reads what a cache may lack of a kind in a namespace: `kube.cache.Caches.catch_up`."""
 
 
 class Reads(Protocol):

@@ -5,7 +5,8 @@ import asyncio
 import pytest
 
 from hack.devcluster import DevCluster
-from tests.support.faultproxy import Answer, Call, reading
+from magicstick.api import labels
+from tests.support.faultproxy import Answer, Call, HalfOpen, reading
 from tests.support.operator import operator
 from tests.support.oracles import assert_settled, snapshot
 from tests.support.scene import deletions
@@ -44,3 +45,22 @@ async def test_decision_12_a_successor_that_cannot_list_removes_nothing(
             await world.mirror.until("beta is gone", lambda: world.activation("beta") is None)
             await assert_settled(world)
         assert deletions(world, mark) == ["app-beta"]
+
+
+async def test_a_module_whose_activation_the_watch_has_not_brought_yet_is_no_orphan(
+    control_plane: DevCluster,
+) -> None:
+    def watches_activations(call: Call) -> bool:
+        return call.watch and call.path.endswith("/moduleactivations")
+
+    mark = control_plane.audit_mark()
+    async with corner(control_plane) as world, operator(world) as running:
+        with running.proxy.fault(HalfOpen(), when=watches_activations):
+            await world.activate("alpha")
+            # As the leader before this one made it.
+            await world.kustomization(
+                "app-alpha", {labels.MANAGED_BY: labels.OPERATOR, labels.MODULE: "alpha"}
+            )
+            await world.until_phase("alpha", "Ready")
+        await assert_settled(world)
+        assert deletions(world, mark) == []
