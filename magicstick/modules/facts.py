@@ -5,6 +5,7 @@ Guarantees
     and never absent: nobody suspends, deletes or downgrades anything because of it.
 """
 
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum, StrEnum
@@ -107,6 +108,8 @@ class ModuleFacts:
 
     def __init__(self, reads: Reads, catalogs: Modules, site: Site, definitions: Definitions) -> None:
         self.site = site
+        self.put_off: Counter[str] = Counter()
+        """By module, how often `readiness` answered CHECKING: who asked then waits for the check to end."""
         self._reads = reads
         self._catalogs = catalogs
         self._definitions = definitions
@@ -208,6 +211,12 @@ class ModuleFacts:
 
     def readiness(self, module: str) -> Readiness:
         """Whether a module, by its canonical key, is ready to be built on (spec: modules-and-apps §6)."""
+        readiness = self._readiness(module)
+        if readiness is CHECKING:
+            self.put_off[module] += 1
+        return readiness
+
+    def _readiness(self, module: str) -> Readiness:
         catalog = self.catalog
         if catalog is None:
             return unknown("cannot be judged without a module catalog")

@@ -2,7 +2,7 @@
 
 The cost of a change is that of what it concerns: an activation, its siblings, and its dependants only
 where the change can mean something to them. A Kustomization whose readiness stays what it was wakes no
-dependant, however often Flux looks at it.
+dependant, however often Flux looks at it, unless a decision had to wait for that look.
 """
 
 from collections.abc import Iterable, Iterator

@@ -63,6 +63,18 @@ def test_a_heartbeat_of_what_everybody_requires_wakes_nobody() -> None:
         assert ears.after(beat) == set()
 
 
+@pytest.mark.anyio
+async def test_who_was_held_during_a_heartbeat_is_woken_at_its_end() -> None:
+    basis = kustomization("infrastructure-basis", ours=False)
+    looking = kustomization("infrastructure-basis", ours=False, ready="Unknown", reason="Progressing")
+    there = World(CROWD, basis, activation("m0"))
+    ears = Ears(there)
+    ears.after(looking)
+    await there.look_at("m0")
+    assert there.kustomization("app-m0") is None
+    assert [ears.after(each) for each in (basis, looking, basis)] == [{"m0"}, set(), set()]
+
+
 def test_everybody_is_woken_once_what_they_require_fails_and_once_it_recovers() -> None:
     basis = kustomization("infrastructure-basis", ours=False)
     ears = Ears(World(CROWD, basis, *(activation(f"m{number}") for number in range(MANY))))
