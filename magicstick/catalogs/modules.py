@@ -292,7 +292,7 @@ class ModuleCatalog:
 def _contested_names(modules: Mapping[str, ModuleDefinition]) -> dict[str, str]:
     """Entries whose Kustomization belongs to the Flux graph or to an earlier entry, and why.
 
-    The earlier one keeps it: a new entry must not be able to break a module that is installed.
+    The earlier one keeps it. Which of them is installed only the cluster tells: see `modules.decide`.
     """
     owners: dict[str, str] = {}
     contested: dict[str, str] = {}

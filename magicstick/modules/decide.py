@@ -19,7 +19,7 @@ from magicstick.api.parse import InvalidSpec
 from magicstick.kube.errors import ApiError, NameConflict, NamespaceTerminating, Rejected
 from magicstick.kube.objects import Resource
 from magicstick.modules.facts import State, is_ours
-from magicstick.modules.flux import FluxState, Verdict, verdict
+from magicstick.modules.flux import FluxState, Verdict, suspended, verdict
 from magicstick.modules.observation import Dependency, ModuleObservation
 from magicstick.modules.plans import (
     apply_kustomization,
@@ -155,6 +155,17 @@ def _foreign_kustomization(o: ModuleObservation) -> Plan | None:
     return report(o, ModulePhase.DEGRADED, ModuleReason.KUSTOMIZATION_CONFLICT, message)
 
 
+def _occupied_kustomization(o: ModuleObservation) -> Plan | None:
+    """Given another path, it would have Flux prune what the other module installed."""
+    if not o.occupant:
+        return None
+    message = (
+        f"Kustomization {o.flux_name} has installed module {o.occupant}. Give module {o.module} "
+        "a kustomizationName of its own in the module catalog."
+    )
+    return report(o, ModulePhase.DEGRADED, ModuleReason.KUSTOMIZATION_CONFLICT, message, o.standing)
+
+
 def _missing_dependency(o: ModuleObservation) -> Plan | None:
     """Nothing is created for a waiting module; what exists stays, suspended."""
     missing = [each for each in o.dependencies if each.readiness.state is State.NOT_READY]
@@ -182,10 +193,13 @@ def _unclear_dependency(o: ModuleObservation) -> Plan | None:
 
 
 def _invalid_parameter(o: ModuleObservation) -> Plan | None:
+    """The values that were applied last stay; a suspension ends with its cause all the same."""
     problem = invalid_parameter(o)
     if not problem:
         return None
-    return report(o, ModulePhase.DEGRADED, ModuleReason.INVALID_PARAMETER, f"{problem}.", o.standing)
+    paused = o.live is not None and not o.live.metadata.dying and suspended(o.live)
+    resume = apply_kustomization(o, suspend=False) if paused else ()
+    return report(o, ModulePhase.DEGRADED, ModuleReason.INVALID_PARAMETER, f"{problem}.", o.standing, resume)
 
 
 RULES: Final[tuple[Rule, ...]] = (
@@ -201,6 +215,7 @@ RULES: Final[tuple[Rule, ...]] = (
     _dependency_cycle,
     _flux_not_served,
     _foreign_kustomization,
+    _occupied_kustomization,
     _missing_dependency,
     _unclear_dependency,
     _invalid_parameter,

@@ -48,6 +48,7 @@ class Gap(StrEnum):
     BEING_REMOVED = "is being removed"
     NOT_INSTALLED = "is not installed"
     NOT_OURS = "is blocked by a Kustomization that is not ours"
+    OCCUPIED = "is blocked by the Kustomization of another module"
     NOT_READY = "is not ready"
     WITHOUT_CRDS = "lacks a CustomResourceDefinition"
 
@@ -181,6 +182,11 @@ class ModuleFacts:
         labelled = [each for each in found if self.canonical(label_of(each)) == module]
         return tuple(sorted(labelled, key=lambda each: each.metadata.name))
 
+    def occupant(self, module: str, live: Resource | None) -> str:
+        """The other module, still activated, for which this Kustomization was generated; "" when none."""
+        other = self.canonical(label_of(live)) if live is not None and is_ours(live) else module
+        return other if other != module and self.activations_of(other) else ""
+
     def claimants(self, name: str) -> tuple[Resource, ...]:
         """The activations whose status names this Kustomization."""
         return self.activations.by_index(KUSTOMIZATION_INDEX, name)
@@ -285,6 +291,8 @@ class ModuleFacts:
 
     def _installed(self, catalog: ModuleCatalog, module: str, definition: ModuleDefinition) -> Readiness:
         live = self.kustomization(catalog.flux_name(module) or "")
+        if self.occupant(module, live):
+            return not_ready(Gap.OCCUPIED)
         readiness = readiness_of(live, static=definition.static)
         missing = self.missing_crds(definition)
         if readiness.state is not State.READY or missing == ():

@@ -56,6 +56,8 @@ class ModuleObservation:
     """False when the server serves no Kustomizations."""
     live: Resource | None = None
     """The Kustomization that has the module's name, whosever it is."""
+    occupant: str = ""
+    """The other module that `live` has installed; "" when there is none."""
     generated: tuple[Resource, ...] = ()
     """All Kustomizations of ours that stand for the module, under its present name or a former one."""
     dependencies: tuple[Dependency, ...] = ()

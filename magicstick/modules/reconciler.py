@@ -12,7 +12,7 @@ from magicstick.kube.kinds import CUSTOM_RESOURCE_DEFINITION, ObjectKey
 from magicstick.kube.objects import Resource
 from magicstick.modules.activations import belongs_to
 from magicstick.modules.decide import decide, decide_failure
-from magicstick.modules.facts import ModuleFacts, is_ours, label_of
+from magicstick.modules.facts import ModuleFacts, is_ours
 from magicstick.modules.needs import missing_modules
 from magicstick.modules.objects import Site
 from magicstick.modules.observation import CatalogEntry, Dependency, ModuleObservation
@@ -90,6 +90,7 @@ def observe(activation: Resource, facts: ModuleFacts) -> ModuleObservation:
         ours = belongs_to(activation, facts.site)
         return ModuleObservation(activation, module, spec, facts.site, ours=ours)
     definition, speaker = catalog.modules.get(module), facts.activation(module)
+    live = None if definition is None else facts.kustomization(definition.kustomization_name)
     return ModuleObservation(
         activation,
         module,
@@ -99,7 +100,8 @@ def observe(activation: Resource, facts: ModuleFacts) -> ModuleObservation:
         blind=facts.blind(),
         speaker="" if speaker is None or speaker is activation else speaker.metadata.name,
         flux_served=facts.flux_served,
-        live=None if definition is None else facts.kustomization(definition.kustomization_name),
+        live=live,
+        occupant=facts.occupant(module, live),
         generated=_generated(activation, module, facts),
         dependencies=tuple(_dependency(each, facts) for each in catalog.requires(module)),
         needs=missing_modules(catalog.requires(module), facts),
@@ -120,7 +122,7 @@ def _generated(activation: Resource, module: str, facts: ModuleFacts) -> tuple[R
     definition = facts.catalog.modules.get(module) if facts.catalog is not None else None
     name = definition.kustomization_name if definition is not None else activation.status.get("kustomization")
     live = facts.kustomization(name) if isinstance(name, str) and name else None
-    if live is not None and is_ours(live) and not facts.activations_of(facts.canonical(label_of(live))):
+    if live is not None and is_ours(live) and not facts.occupant(module, live):
         found[live.metadata.name] = live
     return tuple(found.values())
 

@@ -89,6 +89,8 @@ def _cycle(cause: Cause, _o: ModuleObservation, sight: Sight) -> Cause:
 
 
 def _foreign(cause: Cause, o: ModuleObservation, sight: Sight) -> Cause:
+    if o.occupant:
+        return cause  # its message says what to do, and removing it is not that
     place = sight.place(KUSTOMIZATION, o.flux_name)
     look = place.command("get", "-o", "yaml", "--show-managed-fields")
     return replace(cause, hint=Hint("See who made it before you remove it.", look))

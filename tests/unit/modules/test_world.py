@@ -397,3 +397,33 @@ async def test_a_user_takes_over_the_name_of_a_needed_module() -> None:
     assert found is not None
     assert found.status["phase"] == "WaitingForModules"
     assert "another module or Appliance has its name" in found.status["message"]
+
+
+async def test_a_new_entry_does_not_take_over_the_kustomization_of_an_installed_module() -> None:
+    there = World(catalog(old={}), activation("old"))
+    await there.settle()
+    installed = there.kustomization("app-old")
+    there.catalogs.put(catalog(copy={"kustomizationName": "app-old"}, old={}, leaf={"requires": ["copy"]}))
+    there.put(activation("leaf"))
+    await there.settle()
+    assert (phase(there, "copy"), phase(there, "leaf")) == ("Degraded", "WaitingForModules")
+    there.edit("copy", enabled=False)
+    await there.settle()
+    assert there.kustomization("app-old") == installed
+
+
+async def test_a_suspension_ends_with_its_cause_though_a_parameter_is_invalid() -> None:
+    def spec() -> Any:
+        return there.state()["Kustomization/app-leaf"][0]
+
+    leaf = {"requires": ["root"], "parameters": [{"name": "storage", "substitution": "STORAGE"}]}
+    there = World(catalog(root={}, leaf=leaf), activation("leaf", parameters={"storage": "5Gi"}))
+    await there.settle()
+    before = spec()
+    there.edit("leaf", parameters={"storage": "much"})
+    there.flux.verdicts["app-root"] = "False"
+    await there.settle()
+    assert spec()["suspend"]
+    there.flux.verdicts.clear()
+    await there.settle()
+    assert (spec(), phase(there, "leaf")) == (before, "Degraded")
