@@ -81,6 +81,7 @@ def test_clean_empties_the_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     assert not built.exists()
 
 
+@pytest.mark.cluster  # its programs are built first
 def test_a_folder_with_other_things_is_refused(tmp_path: Path) -> None:
     (tmp_path / "thesis.txt").write_text("years of work")
     output = call("start", f"--directory={tmp_path}", "--components=control-plane", code=1)
