@@ -83,8 +83,10 @@ class Builder:
             go = self._find_go()
             self._check_space(missing, go)
             progress = self._progress(len(missing))
-            for program in missing:
-                self._build_once(program, go, progress)
+            later = [each for each in missing[1:] if each.package]
+            with go.downloading(later, self._log("downloads")):
+                for program in missing:
+                    self._build_once(program, go, progress)
         return {name: self.binary(BY_NAME[name]) for name in wanted}
 
     def clean(self) -> None:
@@ -112,26 +114,26 @@ class Builder:
                 self._build(program, go, task)
 
     def _build(self, program: Program, go: Go, task: Task) -> None:
-        final = self.folder(program)
+        final, log = self.folder(program), self._log(program.cache_key)
         partial = final.with_name(f"{final.name}.partial")
         shutil.rmtree(partial, ignore_errors=True)  # of a builder that was interrupted
         partial.mkdir(parents=True)
         try:
             if program.package:
                 with _workplace(program, go, partial) as folder:
-                    go.build(program, folder, partial / program.name, self._log(program), task.packages)
+                    go.build(program, folder, partial / program.name, log, task.packages)
             for files in program.files:
                 _copy(go.module_folder(program, files.module), files.patterns, partial / files.target)
             if program.definitions is not None:
-                go.define(program, program.definitions, partial, self._log(program))
+                go.define(program, program.definitions, partial, log)
             partial.rename(final)
         finally:
             shutil.rmtree(partial, ignore_errors=True)
 
-    def _log(self, program: Program) -> Path:
+    def _log(self, name: str) -> Path:
         logs = self.cache / "logs"
         logs.mkdir(parents=True, exist_ok=True)
-        return logs / f"{program.cache_key}.log"
+        return logs / f"{name}.log"
 
     def _lock(self, program: Program, on_wait: Callable[[], None]) -> AbstractContextManager[None]:
         return exclusive(self.cache / "locks" / program.cache_key, on_wait)

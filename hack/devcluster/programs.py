@@ -11,7 +11,10 @@ from pathlib import Path
 from hack.devcluster.errors import BuildError
 
 TOOLS = Path(__file__).resolve().parent / "tools"
-BUILD_FLAGS = ("-trimpath", "-buildvcs=false", "-mod=readonly")
+SHARED = "programs"
+"""The folder of all that is compiled; modules of which only files are wanted have folders of their own."""
+# The linker drops debug information (`-w`), so the compiler need not make any.
+BUILD_FLAGS = ("-trimpath", "-buildvcs=false", "-mod=readonly", "-gcflags=all=-dwarf=false")
 KUBERNETES = "k8s.io/kubernetes"
 VERSION_PACKAGE = "k8s.io/component-base/version"
 
@@ -140,7 +143,7 @@ def module_version(go_mod: Path, module: str) -> str:
 
 
 def _kubernetes(name: str, cold_build_s: int, disk_mib: int) -> Program:
-    return Program(name, "kubernetes", KUBERNETES, f"{KUBERNETES}/cmd/{name}", cold_build_s, disk_mib)
+    return Program(name, SHARED, KUBERNETES, f"{KUBERNETES}/cmd/{name}", cold_build_s, disk_mib)
 
 
 ENVOY_GATEWAY = "github.com/envoyproxy/gateway"
@@ -169,14 +172,14 @@ ON_LOOPBACK = (
 
 # In the order of need: what a test of the control plane waits for comes first.
 PROGRAMS: tuple[Program, ...] = (
-    Program("etcd", "etcd", "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3", 40, 700),
+    Program("etcd", SHARED, "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3", 40, 700),
     _kubernetes("kube-apiserver", 210, 3000),
     _kubernetes("kubectl", 20, 400),
     _kubernetes("kube-controller-manager", 55, 700),
     _kubernetes("kube-scheduler", 10, 400),
     Program(
         "kwok",
-        "kwok",
+        SHARED,
         "sigs.k8s.io/kwok",
         "sigs.k8s.io/kwok/cmd/kwok",
         55,
@@ -199,7 +202,7 @@ PROGRAMS: tuple[Program, ...] = (
     ),
     Program(
         "kustomize-controller",
-        "kustomize-controller",
+        SHARED,
         "github.com/fluxcd/kustomize-controller",
         "github.com/fluxcd/kustomize-controller",
         145,
@@ -207,7 +210,7 @@ PROGRAMS: tuple[Program, ...] = (
     ),
     Program(
         "envoy-gateway",
-        "envoy-gateway",
+        SHARED,
         ENVOY_GATEWAY,
         f"{ENVOY_GATEWAY}/cmd/envoy-gateway",
         330,
@@ -215,7 +218,7 @@ PROGRAMS: tuple[Program, ...] = (
         adaptations=ON_LOOPBACK,
     ),
     # Installs the charts of instances in a cluster with actors, and renders them in tests.
-    Program("helm", "helm", "helm.sh/helm/v4", "helm.sh/helm/v4/cmd/helm", 50, 900),
+    Program("helm", SHARED, "helm.sh/helm/v4", "helm.sh/helm/v4/cmd/helm", 50, 900),
     # Last in the table but quick: a test of the control plane may want the kinds without their controller.
     Program(
         "flux-crds",
@@ -231,7 +234,7 @@ PROGRAMS: tuple[Program, ...] = (
     ),
     Program(
         "helm-crds",
-        "helm-crds",
+        SHARED,
         "github.com/fluxcd/helm-controller/api",
         "sigs.k8s.io/controller-tools/cmd/controller-gen",
         35,

@@ -6,16 +6,21 @@ import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
 from hack.devcluster.errors import BuildError
-from hack.devcluster.process import guarded
+from hack.devcluster.process import ManagedProcess, guarded
 from hack.devcluster.programs import BUILD_FLAGS, GeneratedDefinitions, Program, module_version
 
 MINIMUM = (1, 26)
 LAST_LINES = 20
+DOWNLOADS_AT_A_TIME = 8
+"""Go takes the number of processors for it, though a download mostly waits."""
+SELDOM_COLLECTING = {"GOGC": "400", "GOMEMLIMIT": "2GiB"}
+"""A compiler ends after one package: most of its garbage need never be collected."""
 NO_NETWORK = re.compile(
     r"no such host|connection refused|i/o timeout|network is unreachable|TLS handshake timeout"
     r"|dial tcp|Temporary failure in name resolution|module lookup disabled by GOPROXY=off"
@@ -84,6 +89,23 @@ class Go:
         command = [str(self.binary), "build", *flags, program.package]
         if _follow(command, folder, _environment(), log, on_package):
             raise BuildError(explain(program, log.read_text(), log))
+
+    @contextmanager
+    def downloading(self, programs: Sequence[Program], log: Path) -> Iterator[None]:
+        """Downloads the sources of programs of one folder during the block, while others are compiled.
+
+        A failure is not told: the build that lacks a module asks for it again, and says why it cannot.
+        """
+        if not programs:
+            yield
+            return
+        command = [str(self.binary), "-C", str(programs[0].source), "list", "-mod=readonly", "-deps"]
+        environment = {**_environment(), "GOMAXPROCS": str(DOWNLOADS_AT_A_TIME)}
+        process = ManagedProcess("go", [*command, *(each.package for each in programs)], log, env=environment)
+        try:
+            yield
+        finally:
+            process.stop()
 
     def define(self, program: Program, definitions: GeneratedDefinitions, folder: Path, log: Path) -> None:
         """Makes CRD files from Go types with the controller-gen that was built into `folder`.
@@ -165,7 +187,7 @@ def explain(program: Program, output: str, log: Path | None) -> str:
 
 def _environment() -> dict[str, str]:
     """Ours without what would change the build: the same sources give the same binary everywhere."""
-    return {**os.environ, "CGO_ENABLED": "0", "GOFLAGS": "", "GOWORK": "off"}
+    return {**SELDOM_COLLECTING, **os.environ, "CGO_ENABLED": "0", "GOFLAGS": "", "GOWORK": "off"}
 
 
 def _check_version(binary: Path, version: str) -> None:

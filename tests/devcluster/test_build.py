@@ -13,6 +13,7 @@ import sys
 import textwrap
 import threading
 from collections.abc import Callable, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import replace
 from io import StringIO
@@ -54,6 +55,9 @@ FAKE_GO = """
             sys.exit((home / "failure").read_text())
         output.write_text((home / "program").read_text() if (home / "program").exists() else "binary")
         output.chmod(0o755)
+    elif "list" in arguments:
+        (home / "downloaded").write_text(" ".join(arguments[arguments.index("-deps") + 1:]))
+        sys.exit("the network went away")
     elif arguments[:2] == ["mod", "download"]:
         if (home / "failure").exists():
             print(json.dumps({"Error": (home / "failure").read_text()}))
@@ -330,6 +334,21 @@ def test_of_two_builders_the_second_waits_says_so_and_uses_what_the_first_built(
     other.join(DEADLINE_S)
     assert [path.read_text() for path in found] == ["binary", "binary"]
     assert workshop.builds() == [ETCD.package]
+
+
+def test_later_programs_are_downloaded_while_the_first_is_compiled_and_a_failure_of_that_is_none(
+    workshop: Workshop,
+) -> None:
+    hold, downloaded = hold_builds(workshop), workshop.go.parent / "downloaded"
+    with ThreadPoolExecutor() as threads:
+        built = threads.submit(workshop.builder().ensure, ["etcd", "helm"])
+        with hold.open("w"):
+            hold.unlink()  # the next compiler does not wait
+            asked = wait_until(
+                lambda: downloaded.exists() and downloaded.read_text(), "a download", DEADLINE_S
+            )
+        assert asked == BY_NAME["helm"].package
+        assert built.result(DEADLINE_S)["helm"].exists()
 
 
 class Announcing(StringIO):

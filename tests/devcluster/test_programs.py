@@ -79,3 +79,7 @@ def test_another_checksum_flag_or_version_is_another_place_in_the_cache(program:
     keys = {before, other_package, program.cache_key}
     assert len(keys) == 3
     assert all(key.startswith("etcd-v3.") for key in keys)
+
+
+def test_all_that_is_compiled_shares_its_libraries() -> None:
+    assert len({entry.source for entry in PROGRAMS if entry.package}) == 1
