@@ -71,7 +71,7 @@ class RunningProgram(Generic[P]):
         self._task = asyncio.create_task(self._run())
 
     async def stop(self) -> None:
-        """End as after SIGTERM."""
+        """End as after SIGTERM; fails where it had ended before without being told to."""
         self._scope.cancel()
         if self._task is not None:
             await asyncio.wait_for(asyncio.shield(self._task), STOP_S)
@@ -84,6 +84,7 @@ class RunningProgram(Generic[P]):
     async def _run(self) -> None:
         with self._scope:
             await self.program.run()
+            assert self._scope.cancel_called, "it ended by itself"
 
 
 class RunningOperator(RunningProgram[Manager]):
@@ -107,10 +108,6 @@ class RunningOperator(RunningProgram[Manager]):
     def errors(self) -> list[Entry]:
         """What it logged as an error."""
         return [entry for entry in self.logs if entry["log_level"] in ERRORS]
-
-    def crashed(self) -> bool:
-        """Whether it ended without being told to."""
-        return self._task is not None and self._task.done() and not self._scope.cancel_called
 
 
 @contextlib.asynccontextmanager
@@ -163,7 +160,6 @@ async def operator(
             finally:
                 proxy.release()
                 await running.stop()
-    assert not running.crashed(), "the operator ended by itself"
     assert not running.errors(), f"the operator logged errors: {running.errors()}"
 
 
