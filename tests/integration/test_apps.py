@@ -17,7 +17,7 @@ from tests.support.instance_scene import (
     watched,
 )
 from tests.support.oracles import told
-from tests.support.rights import grant, grant_at_the_gateway, user
+from tests.support.rights import grant, user
 from tests.support.world import AGENT
 
 pytestmark = [pytest.mark.anyio, pytest.mark.cluster, pytest.mark.lasts(110)]
@@ -232,7 +232,6 @@ async def test_the_manifests_account_may_do_all_this_and_writes_no_workload(clus
     mark = cluster.audit_mark()
     async with instance_corner(cluster) as scene:
         token = await grant(scene.world)
-        await grant_at_the_gateway(scene.world, scene.identity)
         async with watched(scene, token=token):
             await scene.make("odysseus-least", "odysseus")
             await scene.until("odysseus-least", "Ready")

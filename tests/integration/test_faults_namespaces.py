@@ -1,4 +1,7 @@
-"""Namespaces that end while things live in them (F04)."""
+"""Namespaces that end while things live in them (F04).
+
+The operator is an administrator here: its own account and roles would go with the namespaces.
+"""
 
 from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import asynccontextmanager
@@ -51,7 +54,7 @@ async def lingering(world: World, namespace: str) -> AsyncIterator[None]:
 
 
 async def test_modules_wait_for_the_namespace_of_their_kustomizations(tidy: DevCluster) -> None:
-    async with corner(tidy) as world, operator(world):
+    async with corner(tidy) as world, operator(world, token=tidy.admin_token):
         await world.catalog({**SMALL_CATALOG, "solo": SOLO})
         for name in ("solo", "alpha"):
             await world.activate(name)
@@ -85,7 +88,7 @@ async def test_the_namespace_of_the_activations_can_end_and_what_they_brought_go
     async with corner(tidy) as world:
         await catalog_elsewhere(world)
         elsewhere: Mapping[str, Any] = {"module_catalog_namespace": world.flux_namespace}
-        async with operator(world, **elsewhere):
+        async with operator(world, token=tidy.admin_token, **elsewhere):
             await world.activate("gamma", parameters={"storage": "1Gi"})
             await world.until_phase("gamma", "Ready")
             await quiet(world)
@@ -94,7 +97,7 @@ async def test_the_namespace_of_the_activations_can_end_and_what_they_brought_go
                 await gone(world, world.namespace)
         if not seen:
             await world.client.send("DELETE", f"{NAMESPACES}/{world.namespace}")
-            async with operator(world, **elsewhere):
+            async with operator(world, token=tidy.admin_token, **elsewhere):
                 await gone(world, world.namespace)
         await world.mirror.until(
             "all that we made is gone", lambda: set(world.mirror.all(world.kustomizations)) == {BASIS}
@@ -103,7 +106,7 @@ async def test_the_namespace_of_the_activations_can_end_and_what_they_brought_go
 
 async def test_catalogs_that_go_with_the_namespace_do_not_hold_it_up(tidy: DevCluster) -> None:
     """What was read of them once is enough to take leave."""
-    async with corner(tidy) as world, operator(world):
+    async with corner(tidy) as world, operator(world, token=tidy.admin_token):
         await world.activate("gamma", parameters={"storage": "1Gi"})
         await world.until_phase("gamma", "Ready")
         await world.client.send("DELETE", f"{NAMESPACES}/{world.namespace}")

@@ -116,7 +116,7 @@ async def test_the_right_to_write_kustomizations_comes_and_goes(control_plane: D
         async with operator(world, token=token):
             await world.activate("alpha")
             await world.until_phase("alpha", "Ready")
-            await limit_kustomizations(world, token, READING)
+            await limit_kustomizations(world, READING)
             await world.activate("beta")
             await world.until_phase("beta", "Degraded")
             assert world.reason("beta") == "ApiRejected"
@@ -127,7 +127,7 @@ async def test_the_right_to_write_kustomizations_comes_and_goes(control_plane: D
             await world.activate("nobody-knows-it")
             await world.until_phase("nobody-knows-it", "Degraded")
             assert world.reason("nobody-knows-it") == "UnknownModule"
-            await limit_kustomizations(world, token, ALL_VERBS)
+            await limit_kustomizations(world, ALL_VERBS)
             await world.until_phase("beta", "Ready", deadline_s=60.0)
             await assert_settled(world)
 
@@ -140,7 +140,7 @@ async def test_the_right_to_read_kustomizations_comes_and_goes(control_plane: De
             await world.until_phase("alpha", "Ready")
             await quiet(world)
             mark = world.cluster.audit_mark()
-            await limit_kustomizations(world, token, ())
+            await limit_kustomizations(world, ())
             running.proxy.reset_all()  # rights are looked at when a watch begins
             await world.activate("beta")
             await world.mirror.until("beta says so", lambda: world.reason("beta") == "ApiUnavailable")
@@ -149,7 +149,7 @@ async def test_the_right_to_read_kustomizations_comes_and_goes(control_plane: De
             await quiet(world)
             writes = [each for each in world.operator_writes(mark) if each.resource == "kustomizations"]
             assert not writes, "a list that failed was taken for an empty one"
-            await limit_kustomizations(world, token, ALL_VERBS)
+            await limit_kustomizations(world, ALL_VERBS)
             await world.until_phase("beta", "Ready", deadline_s=60.0)
             await assert_settled(world)
 

@@ -187,7 +187,7 @@ async def test_the_right_to_read_nodes_comes_and_goes(control_plane: DevCluster,
             await gpus.node("n2")
             await quiet(world)
             before = dict(gpus.entry())
-            await limit_nodes(world, token, ())
+            await limit_nodes(world, ())
             running.proxy.reset_all()  # rights are looked at when a watch begins
             await world.mirror.until("it is told", lambda: UNREADABLE in gpus.entry()["message"])
             mark = control_plane.audit_mark()
@@ -203,7 +203,7 @@ async def test_the_right_to_read_nodes_comes_and_goes(control_plane: DevCluster,
             assert gpus.appliance["phase"] == "Ready"
             written = [each.name for each in world.operator_writes(mark) if each.resource != "appliances"]
             assert set(written) == {"alpha", "app-alpha"}
-            await limit_nodes(world, token, READING)
+            await limit_nodes(world, READING)
             await world.delete(world.activations, "alpha")
             await gpus.until_entry("Installing", deadline_s=60.0)
             await live(gpus)

@@ -24,7 +24,7 @@ from tests.support.model_scene import CPU, ModelScene, make_node, model_corner, 
 from tests.support.operator import RunningOperator, operator
 from tests.support.oracles import told
 from tests.support.realtime_scene import CONFIG_MAPS, WRITES, mirror_of, on_cpu, parts, template
-from tests.support.rights import grant, grant_where_models_run, user
+from tests.support.rights import grant, user
 from tests.support.world import AGENT
 
 pytestmark = [pytest.mark.anyio, pytest.mark.cluster, pytest.mark.lasts(90)]
@@ -357,7 +357,6 @@ async def test_the_operators_own_rights_suffice_and_only_where_models_run(cluste
     async with model_corner(cluster) as scene, mirror_of(scene).running() as mirror:
         node = await host(scene, "granted-host")
         token = await grant(scene.world)
-        await grant_where_models_run(scene.world)
         async with operator(scene.world, token=token, seams=scene.seams):
             await scene.activate("granted", local=on_cpu(node))
             await scene.until("granted", "Starting", "WaitingForRealtimePod")

@@ -18,7 +18,7 @@ from tests.support.model_scene import (
 )
 from tests.support.operator import operator
 from tests.support.oracles import told
-from tests.support.rights import grant, grant_where_models_run, user
+from tests.support.rights import grant, user
 from tests.support.world import AGENT
 
 pytestmark = [pytest.mark.anyio, pytest.mark.cluster]
@@ -107,7 +107,6 @@ async def test_the_operators_own_rights_suffice_to_read_the_catalog(cluster: Dev
     async with model_corner(cluster) as scene:
         await publish(scene, "granted")
         token = await grant(scene.world)
-        await grant_where_models_run(scene.world)
         async with operator(scene.world, token=token):
             await scene.activate("granted", kind="external", external=EXTERNAL)
             await scene.until("granted", "Ready")

@@ -169,7 +169,6 @@ async def test_the_operators_own_rights_suffice_for_models(cluster: DevCluster) 
     mark = cluster.audit_mark()
     async with model_corner(cluster) as scene:
         token = await grant(scene.world)
-        await grant_where_models_run(scene.world)
         async with operator(scene.world, token=token, seams=scene.seams):
             await scene.activate("granted", local=CPU)
             await scene.until("granted", "Starting", "WaitingForCpuProfile")
@@ -204,7 +203,8 @@ async def test_without_a_right_where_models_run_a_model_says_so_and_heals(cluste
 
 
 async def test_one_bad_model_disturbs_no_other(cluster: DevCluster) -> None:
-    async with model_scene(cluster) as scene:
+    # The server tells that a namespace is missing only to those who may write in all of them.
+    async with model_scene(cluster, token=cluster.admin_token) as scene:
         await scene.activate("bad", local={**CPU, "url": "ftp://example"})
         await scene.activate("a" * 41, local=CPU)
         await scene.activate("elsewhere", targetNamespace="nowhere", local=CPU)

@@ -214,6 +214,7 @@ def groups(running: RunningOperator) -> set[str]:
 
 @pytest.mark.anyio
 async def test_a_half_that_is_off_watches_nothing(corner: PalenaCorner) -> None:
+    await corner.world.furnish()
     async with corner.operator() as running:
         assert PALENA_GROUP in groups(running)
         assert "kustomize.toolkit.fluxcd.io" not in groups(running)

@@ -214,7 +214,7 @@ async def test_nothing_is_ever_written(control_plane: DevCluster) -> None:
 async def test_half_a_plan_is_none(control_plane: DevCluster) -> None:
     async with corner(control_plane) as world:
         token = await grant(world)
-        await limit_kustomizations(world, token, [])
+        await limit_kustomizations(world, [])
         with pytest.raises(BlindError, match="kustomizations") as caught:
             await planned(world, activation("alpha"), token=token)
         assert caught.value.forbidden

@@ -83,7 +83,7 @@ async def test_a_read_that_your_account_may_not_make_is_the_cause_and_no_absence
 ) -> None:
     async with corner(control_plane) as world:
         token = await grant(world)
-        await limit_kustomizations(world, token, [])
+        await limit_kustomizations(world, [])
         await world.activate("alpha")
         answered = await told(world, ["module/alpha"], token=token)
         check("reader-without-rights", written(world, answered))
@@ -92,7 +92,7 @@ async def test_a_read_that_your_account_may_not_make_is_the_cause_and_no_absence
 async def test_a_write_that_the_operator_may_not_make_is_the_cause(control_plane: DevCluster) -> None:
     async with corner(control_plane) as world:
         token = await grant(world)
-        await limit_kustomizations(world, token, READING)
+        await limit_kustomizations(world, READING)
         async with operator(world, token=token):
             await world.activate("alpha")
             await world.until_phase("alpha", "Degraded")

@@ -23,6 +23,7 @@ from tests.support.mirror import Mirror, Object
 from tests.support.operator import RunningOperator, operator
 from tests.support.oracles import silence
 from tests.support.reported import Reported
+from tests.support.rights import grant_at_the_gateway
 from tests.support.scene import assert_honest_writes
 from tests.support.world import AGENT, GROUP, World, corner
 
@@ -163,6 +164,7 @@ class InstanceScene(Reported):
         await self.applications(APPLICATIONS["applications"])
         body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.identity}}
         await world.client.apply(f"{self.namespaces}/{self.identity}", body)
+        await grant_at_the_gateway(world, self.identity)
         source = {"kind": "GitRepository", "name": "flux-system", "namespace": world.flux_namespace}
         await world.appliance({}, source=source)
         await self._source()

@@ -24,6 +24,7 @@ from tests.support.mirror import Mirror, Object
 from tests.support.operator import operator
 from tests.support.oracles import quiet
 from tests.support.reported import Reported
+from tests.support.rights import grant_where_models_run
 from tests.support.scene import assert_honest_writes
 from tests.support.world import GROUP, World, corner
 
@@ -151,6 +152,7 @@ def cache_cleanup(metadata: Object, node: str) -> dict[str, Any]:
 async def model_corner(cluster: DevCluster) -> AsyncIterator[ModelScene]:
     """The corner, without an operator."""
     async with corner(cluster) as world, contextlib.AsyncExitStack() as stack:
+        await grant_where_models_run(world)
         await world.catalog(MODULES)
         for name, key, file in (
             ("magicstick-compute-target-catalog", "targets.json", "compute-targets"),
@@ -168,14 +170,14 @@ async def model_corner(cluster: DevCluster) -> AsyncIterator[ModelScene]:
 
 @contextlib.asynccontextmanager
 async def model_scene(
-    cluster: DevCluster, *, writes: Collection[tuple[str, str, str]] = ()
+    cluster: DevCluster, *, writes: Collection[tuple[str, str, str]] = (), token: str | None = None
 ) -> AsyncIterator[ModelScene]:
     """The corner with a running operator; at the end it must be silent, and what it wrote sound.
 
-    `writes` is what is written here besides `MODEL_WRITES`.
+    `writes` is what is written here besides `MODEL_WRITES`; `token` is as for `operator`.
     """
     mark = cluster.audit_mark()
-    async with model_corner(cluster) as scene, operator(scene.world, seams=scene.seams):
+    async with model_corner(cluster) as scene, operator(scene.world, token=token, seams=scene.seams):
         yield scene
         await scene.rest()
         scene.assert_sound()

@@ -22,6 +22,7 @@ from typing import Any, Generic, Protocol, TypeVar
 import anyio
 from structlog.testing import capture_logs
 
+from hack.devcluster.layout import kubeconfig, write_private
 from magicstick.kube.config import ClusterConfig
 from magicstick.kube.informer import Tuning
 from magicstick.manager import USER_AGENT, Manager
@@ -29,6 +30,7 @@ from magicstick.models.ports import Seams
 from magicstick.runtime.clock import SleepingClock
 from magicstick.runtime.settings import Settings
 from tests.support.faultproxy import FaultProxy
+from tests.support.rights import grant
 from tests.support.world import World
 
 START_S = 30.0
@@ -127,7 +129,7 @@ async def operator(
 
     Args:
         world: where.
-        token: of whom; the administrator's by default.
+        token: of whom; by default of an account with the rights that the manifests grant, and no more.
         tuning: of its informers.
         clock: of its controllers; the system's by default.
         user_agent: to tell several apart in the audit log.
@@ -138,13 +140,17 @@ async def operator(
         settings: as flags of the command would give them; see CALM for the defaults.
     """
     flags = {name.lower(): value for name, value in world.environment.items()}
+    given = Settings.load(**{**CALM, **flags, **settings})
+    token = token or await grant(
+        world, appliance=given.magicstick_enable_appliance, palena=given.magicstick_enable_palena
+    )
     async with FaultProxy(world.cluster.url, world.cluster.ca_file) as proxy:
         cluster = world.cluster
         url, ca_file = (cluster.url, cluster.ca_file) if direct else (proxy.url, None)
-        config = ClusterConfig.plain(url, token=token or cluster.admin_token, ca_file=ca_file)
+        config = ClusterConfig.plain(url, token=token, ca_file=ca_file)
         with recorded_logs() as logs:
             manager = Manager(
-                Settings.load(**{**CALM, **flags, **settings}),
+                given,
                 config,
                 clock=clock,
                 user_agent=user_agent,
@@ -213,7 +219,8 @@ async def operator_process(
     """Run `magicstick run` in this corner until the block ends; `directory` gets its log."""
     given = {**CALM, **world.environment, **settings}
     variables = {name.upper(): str(value) for name, value in given.items()}
-    log = directory / "operator.log"
+    log, config = directory / "operator.log", directory / "operator.kubeconfig"
+    write_private(config, kubeconfig(world.cluster.url, await grant(world), world.cluster.ca_file))
     with log.open("wb") as sink:
         process = await asyncio.create_subprocess_exec(
             sys.executable,
@@ -222,7 +229,7 @@ async def operator_process(
             "run",
             stdout=sink,
             stderr=sink,
-            env={**os.environ, **variables, "KUBECONFIG": str(world.cluster.kubeconfig)},
+            env={**os.environ, **variables, "KUBECONFIG": str(config)},
         )
     running = OperatorProcess(process, log)
     try:

@@ -1,9 +1,9 @@
-"""The operator's own rights in a corner: what manifests/rbac grants, with the corner's namespaces."""
+"""The operator's own rights in a corner: what the manifests grant, with the corner's namespaces."""
 
 import asyncio
-import copy
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
+from functools import cache
 from typing import Any
 
 from hack.bare import BareClient
@@ -12,16 +12,28 @@ from tests.support.polling import until
 from tests.support.world import World
 
 ACCOUNT = "magicstick-operator"
-RBAC = "/apis/rbac.authorization.k8s.io/v1"
+GROUP = "rbac.authorization.k8s.io"
+RBAC = f"/apis/{GROUP}/v1"
 ALL_VERBS = ("get", "list", "watch", "create", "update", "patch", "delete")
 READING = ("get", "list", "watch")
 
 
-async def grant(world: World) -> str:
-    """Make the operator's account and grant what the manifests do; the account's token."""
-    for obj in _adapted(world):
-        await asyncio.to_thread(world.cluster.rest.apply, obj)
-    return await asyncio.to_thread(world.cluster.service_account_token, world.namespace, ACCOUNT)
+async def grant(world: World, *, appliance: bool = True, palena: bool = False) -> str:
+    """Make the operator's account and grant what the manifests of these halves do; the account's token.
+
+    Each is granted once, so that what a test took away stays away. Returns once the server acts on it.
+    """
+    if not world.token:
+        account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": ACCOUNT}}
+        await world.client.apply(f"/api/v1/namespaces/{world.namespace}/serviceaccounts/{ACCOUNT}", account)
+        world.token = await asyncio.to_thread(world.cluster.service_account_token, world.namespace, ACCOUNT)
+    places = {"": "", "ai-system": world.namespace, "flux-system": world.flux_namespace}
+    for folder, wanted in (("rbac", appliance), ("palena", palena)):
+        if wanted and folder not in world.granted:
+            for namespace, rules in _shipped(folder).items():
+                await _bind(world, folder, places[namespace], rules)
+            world.granted.add(folder)
+    return world.token
 
 
 def user(world: World) -> str:
@@ -30,94 +42,99 @@ def user(world: World) -> str:
 
 
 async def grant_where_models_run(world: World, *, writing: bool = True) -> None:
-    """Grant the account what the namespace of models brings along, under a name of the corner's own.
-
-    Without `writing`, only what is read there.
-    """
-    for file, obj in objects(MANIFESTS / "modules" / "basis"):
-        if file.name != "operator-rights.yaml":
-            continue
-        mine = with_namespaces(copy.deepcopy(obj), {"ai-system": world.namespace})
-        if "rules" in mine:
-            mine["rules"] = [rule for rule in mine["rules"] if writing or "list" in rule["verbs"]]
-        mine["metadata"]["name"] += f"-{world.namespace}"
-        if mine["kind"] == "RoleBinding":
-            mine["roleRef"]["name"] += f"-{world.namespace}"
-        await asyncio.to_thread(world.cluster.rest.apply, mine)
+    """Grant the account what the namespace of models brings along; without `writing`, what is read there."""
+    rules = [rule for rule in _shipped("modules/basis")["ai"] if writing or "list" in rule["verbs"]]
+    await _bind(world, "models", "ai", rules)
+    await _until_may(world, _Resource("kubeai.org", "models", "ai"), "create", allowed=writing)
 
 
 async def grant_at_the_gateway(world: World, namespace: str) -> None:
     """Grant the account what the namespace of the gateway brings along, in the one that stands for it."""
-    for file, obj in objects(MANIFESTS / "platform" / "first-run-setup"):
-        if file.name == "operator-rights.yaml":
-            places = {"ai-system": world.namespace, "identity-system": namespace}
-            await asyncio.to_thread(world.cluster.rest.apply, with_namespaces(copy.deepcopy(obj), places))
+    await _bind(world, "gateway", namespace, _shipped("platform/first-run-setup")["identity-system"])
 
 
-async def limit_kustomizations(world: World, token: str, verbs: Sequence[str]) -> None:
+async def limit_kustomizations(world: World, verbs: Sequence[str]) -> None:
     """Allow these verbs on Kustomizations and no others; returns once the server acts on it."""
-    role = f"{RBAC}/namespaces/{world.flux_namespace}/roles/{ACCOUNT}"
-    group = "kustomize.toolkit.fluxcd.io"
-    await _limit(world, token, role, _Resource(group, "kustomizations", world.flux_namespace), verbs)
+    await _limit(
+        world, _Resource("kustomize.toolkit.fluxcd.io", "kustomizations", world.flux_namespace), verbs
+    )
 
 
-async def limit_nodes(world: World, token: str, verbs: Sequence[str]) -> None:
+async def limit_nodes(world: World, verbs: Sequence[str]) -> None:
     """Allow these verbs on Nodes and no others; returns once the server acts on it."""
-    role = f"{RBAC}/clusterroles/{ACCOUNT}-{world.namespace}"
-    await _limit(world, token, role, _Resource("", "nodes"), verbs)
+    await _limit(world, _Resource("", "nodes"), verbs)
 
 
 @dataclass(frozen=True, slots=True)
 class _Resource:
+    """As an access review names it."""
+
     group: str
-    plural: str
+    resource: str
     namespace: str = ""
+    name: str = ""
 
 
-async def _limit(world: World, token: str, role: str, resource: _Resource, verbs: Sequence[str]) -> None:
-    """Give a role these verbs on one resource; its other rules stay."""
-    rules = (await world.client.get(role)).get("rules") or []
-    kept = [rule for rule in rules if resource.plural not in rule["resources"]]
-    rule = {"apiGroups": [resource.group], "resources": [resource.plural], "verbs": [*verbs]}
+@cache
+def _shipped(folder: str) -> dict[str, list[Object]]:
+    """The rules that a folder of the manifests binds to the operator, by namespace ("" for everywhere)."""
+    found = {
+        (obj["kind"], obj["metadata"].get("namespace", ""), obj["metadata"]["name"]): obj
+        for _, obj in objects(MANIFESTS / folder)
+    }
+    rules: dict[str, list[Object]] = {}
+    for (_, namespace, _), obj in found.items():
+        if _subject("ai-system") in obj.get("subjects", ()):
+            kind, name = obj["roleRef"]["kind"], obj["roleRef"]["name"]
+            role = found[kind, namespace if kind == "Role" else "", name]
+            rules.setdefault(namespace, []).extend(role["rules"])
+    return rules
+
+
+def _subject(namespace: str) -> Object:
+    return {"kind": "ServiceAccount", "name": ACCOUNT, "namespace": namespace}
+
+
+async def _bind(world: World, purpose: str, namespace: str, rules: list[Object]) -> None:
+    """All rules of a place as one role: that takes few requests, and one right in force shows that all are."""
+    name = f"{world.namespace}-{purpose}"
+    role, root = ("Role", f"{RBAC}/namespaces/{namespace}") if namespace else ("ClusterRole", RBAC)
+    binding = {
+        "roleRef": {"apiGroup": GROUP, "kind": role, "name": name},
+        "subjects": [_subject(world.namespace)],
+    }
+    for kind, content in ((role, {"rules": rules}), (f"{role}Binding", binding)):
+        body = {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": {"name": name}, **content}
+        await world.client.apply(f"{root}/{kind.lower()}s/{name}", body)
+    # A write where there is one, since much may be read by a role of the whole cluster already.
+    rule = next((each for each in rules if each["verbs"][-1] not in READING), rules[0])
+    about = _Resource(
+        rule["apiGroups"][0], rule["resources"][0], namespace, *rule.get("resourceNames", ())[:1]
+    )
+    await _until_may(world, about, rule["verbs"][-1])
+
+
+async def _limit(world: World, about: _Resource, verbs: Sequence[str]) -> None:
+    """Give the account these verbs on one resource; its other rules stay."""
+    roles = f"namespaces/{about.namespace}/roles" if about.namespace else "clusterroles"
+    role = f"{RBAC}/{roles}/{world.namespace}-rbac"
+    kept = [
+        rule for rule in (await world.client.get(role))["rules"] if about.resource not in rule["resources"]
+    ]
+    rule = {"apiGroups": [about.group], "resources": [about.resource], "verbs": [*verbs]}
     await world.client.merge(role, {"rules": [*kept, *([rule] if verbs else [])]})
-    async with BareClient(world.cluster.url, world.cluster.ca_file, token) as account:
-
-        async def in_force() -> bool:
-            return {verb for verb in ALL_VERBS if await _may(account, resource, verb)} == set(verbs)
-
-        await until("the server acts on the role", in_force)
+    for verb in ALL_VERBS:
+        await _until_may(world, about, verb, allowed=verb in verbs)
 
 
-async def _may(account: BareClient, resource: _Resource, verb: str) -> bool:
-    attributes = {
-        "group": resource.group,
-        "resource": resource.plural,
-        "namespace": resource.namespace,
-        "verb": verb,
-    }
-    body = {
-        "apiVersion": "authorization.k8s.io/v1",
-        "kind": "SelfSubjectAccessReview",
-        "spec": {"resourceAttributes": attributes},
-    }
-    answer = await account.send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", body)
-    return b'"allowed":true' in answer
+async def _until_may(world: World, about: _Resource, verb: str, *, allowed: bool = True) -> None:
+    review = {"spec": {"user": user(world), "resourceAttributes": {**asdict(about), "verb": verb}}}
 
+    async def in_force() -> bool:
+        answer = await world.client.create("/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
+        return (b'"allowed":true' in answer) == allowed
 
-def _adapted(world: World) -> list[Object]:
-    """The service account first; cluster-wide objects under names of the corner's own."""
-    places = {"ai-system": world.namespace, "flux-system": world.flux_namespace}
-    found = []
-    for file, obj in objects(MANIFESTS / "rbac"):
-        if file.name == "human-access.yaml":
-            continue
-        mine = with_namespaces(copy.deepcopy(obj), places)
-        if "namespace" not in mine["metadata"]:
-            mine["metadata"]["name"] += f"-{world.namespace}"
-        if mine["kind"] == "ClusterRoleBinding":
-            mine["roleRef"]["name"] += f"-{world.namespace}"
-        found.append(mine)
-    return sorted(found, key=lambda obj: obj["kind"] != "ServiceAccount")
+    await until(f"the server acts on the right to {verb} {about}", in_force)
 
 
 def with_namespaces(value: Any, places: dict[str, str]) -> Any:

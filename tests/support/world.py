@@ -52,6 +52,9 @@ class World:
         self.flux_namespace = f"test-{suffix}-flux"
         self.mirror = Mirror(client, self.activations, self.appliances, self.kustomizations)
         self.flux = FluxActor(client, self.flux_namespace)
+        # Of the operator's account here, once `rights.grant` has made it.
+        self.token = ""
+        self.granted: set[str] = set()
 
     @property
     def activations(self) -> str:
