@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from typing import Any
 
 import pytest
@@ -14,7 +14,7 @@ from tests.support.faultproxy import Answer, touching
 from tests.support.operator import RunningOperator, operator
 from tests.support.oracles import assert_settled, quiet, snapshot, told
 from tests.support.polling import until
-from tests.support.scenario import Calm
+from tests.support.scenario import Calm, change
 from tests.support.world import (
     BASIS,
     DEFINITIONS,
@@ -225,9 +225,9 @@ async def unreadable_kustomizations(world: World) -> AsyncIterator[None]:
     """Within the block no Kustomization of v1 can be listed: they are stored in a version that nobody
     converts any more. The definition's own versions are kept beside it."""
     live = await world.client.get(FLUX)
-    before = {"versions": live["spec"]["versions"], "conversion": live["spec"]["conversion"]}
     old = {**_version(live, "v1"), "name": "v1alpha0", "storage": True, "served": True}
-    others = [{**version, "storage": False} for version in live["spec"]["versions"]]
+    before = [version for version in live["spec"]["versions"] if version["name"] != old["name"]]
+    others = [{**version, "storage": False} for version in before]
     webhook = {
         "clientConfig": {"url": f"https://127.0.0.1:{free_port()}/convert", "caBundle": None},
         "conversionReviewVersions": ["v1"],
@@ -241,7 +241,7 @@ async def unreadable_kustomizations(world: World) -> AsyncIterator[None]:
         yield
     finally:
         await _change(world, {"conversion": {"strategy": "None", "webhook": None}})
-        await _change(world, {"versions": [*before["versions"], {**old, "storage": False}]})
+        await _change(world, {"versions": [*before, {**old, "storage": False}]})
         await until("the list works", lambda: _list_works(world))
         for name in world.mirror.all(world.kustomizations):
             await world.client.merge(f"{world.kustomizations}/{name}", _touched("new"))
@@ -272,29 +272,30 @@ async def _list_works(world: World) -> bool:
     return True
 
 
-async def test_a_kind_that_cannot_be_listed_holds_up_only_what_needs_it(own: DevCluster) -> None:
-    async with corner(own) as world:
-        async with operator(world) as running:
-            await ready(world)
-            await assert_settled(world)
-            mark = own.audit_mark()
-            async with unreadable_kustomizations(world):
-                running.proxy.reset_all()
-                await until("the operator notices", lambda: fails(running))
-                await still_works(world, mark)
-                # A start in this state must not wait for the kind either.
+@pytest.mark.parametrize("restarted", [False, True], ids=["while running", "before the start"])
+async def test_a_kind_that_cannot_be_listed_holds_up_only_what_needs_it_and_only_so_long(
+    own: DevCluster, *, restarted: bool
+) -> None:
+    async with corner(own) as world, AsyncExitStack() as stack:
+        running = await stack.enter_async_context(operator(world))
+        await ready(world)
+        await assert_settled(world)
+        mark = own.audit_mark()
+        async with unreadable_kustomizations(world):
+            if restarted:  # a start in this state must not wait for the kind
                 await running.stop()
-                async with operator(world, sync_timeout_seconds=3600.0) as second:
-                    assert await fails(second)
-                    await world.activate("alpha", name="another-alpha")
-                    await world.mirror.until("it is told", lambda: world.reason("another-alpha"))
-                    await still_works(world, mark)
-        async with operator(world):
-            for module in ("alpha", "beta", "gamma"):
-                await world.until_phase(module, "Ready", deadline_s=60.0)
-            await world.until_phase("another-alpha", "Degraded")
-            assert world.reason("another-alpha") == "DuplicateModule"
-            await assert_settled(world)
+                running = await stack.enter_async_context(operator(world, sync_timeout_seconds=3600.0))
+            else:
+                running.proxy.reset_all()
+            await until("the operator notices", lambda: fails(running))
+            await world.activate("alpha", name="another-alpha")
+            await world.mirror.until("it is told", lambda: world.reason("another-alpha"))
+            await still_works(world, mark)
+        await change(world, "20Gi")  # which takes writing a Kustomization, and seeing what Flux says of it
+        await world.until_phase("another-alpha", "Degraded")
+        assert world.reason("another-alpha") == "DuplicateModule"
+        await assert_settled(world)
+        assert {world.phase(module) for module in ("alpha", "beta", "gamma")} == {"Ready"}
 
 
 async def fails(running: RunningOperator) -> bool:
