@@ -11,10 +11,10 @@ import pytest
 from hack.devcluster import CONTROL_PLANE, DevCluster
 from magicstick.api.kinds import MODULE_ACTIVATION
 from magicstick.manager import USER_AGENT
-from tests.support.faultproxy import Call, Reset, mutating
+from tests.support.faultproxy import Answer, Call, FaultProxy, Reset, mutating
 from tests.support.operator import operator, operator_process
 from tests.support.oracles import assert_settled, quiet, snapshot
-from tests.support.scenario import Calm, change, live
+from tests.support.scenario import LIFE_S, Calm, change, live
 from tests.support.world import SMALL_CATALOG, World, corner, definitions
 
 pytestmark = [pytest.mark.anyio, pytest.mark.lasts(120)]
@@ -196,19 +196,39 @@ SHORT_LEASE: Mapping[str, Any] = {
     "lease_renew_deadline_seconds": 3.0,
     "lease_retry_seconds": 0.5,
 }
+STEADY_LEASE: Mapping[str, Any] = {"leader_election": True, "lease_retry_seconds": 0.5}
+"""Not lost because the machine is busy."""
 
 
 @pytest.mark.slow
 async def test_a_paused_operator_writes_nothing_before_it_holds_the_lease_again(
     control_plane: DevCluster, tmp_path: Path
 ) -> None:
-    async with corner(control_plane) as world, operator_process(world, tmp_path, **SHORT_LEASE) as first:
+    """It stands still in the middle of a write, which it wants to send again when it wakes.
+
+    Losing the lease cancels passes, but no write that was begun: nothing but the fence stops that one.
+    """
+    async with (
+        corner(control_plane) as world,
+        FaultProxy(control_plane.url, control_plane.ca_file) as proxy,
+        operator_process(world, tmp_path, proxy, **SHORT_LEASE) as first,
+    ):
         await world.activate("alpha")
         await world.until_phase("alpha", "Ready")
-        async with operator(world, user_agent="magicstick-second", wait=True, **SHORT_LEASE) as second:
-            await quiet(world)
-            first.pause()
-            await world.activate("beta")  # what the first would do next, and the second has to
+        await quiet(world)
+        paused = asyncio.Event()
+
+        def pause_at_the_apply(call: Call) -> bool:
+            if call.mutating and call.path.endswith("/app-beta"):
+                first.pause()
+                paused.set()
+            return paused.is_set()
+
+        # Only what was refused for its credentials is ever sent again.
+        with proxy.fault(Answer(401), when=pause_at_the_apply, limit=1):
+            await world.activate("beta")
+            await asyncio.wait_for(paused.wait(), LIFE_S)
+        async with operator(world, user_agent="magicstick-second", **STEADY_LEASE) as second:
             await world.until_phase("beta", "Ready")
             assert second.manager.lease.held
             mark = world.cluster.audit_mark()

@@ -214,13 +214,13 @@ class OperatorProcess:
 
 @contextlib.asynccontextmanager
 async def operator_process(
-    world: World, directory: Path, **settings: object
+    world: World, directory: Path, proxy: FaultProxy | None = None, /, **settings: object
 ) -> AsyncIterator[OperatorProcess]:
-    """Run `magicstick run` in this corner until the block ends; `directory` gets its log."""
+    """Run `magicstick run` in this corner until the block ends, behind a proxy if given; `directory` gets its log."""
     given = {**CALM, **world.environment, **settings}
     variables = {name.upper(): str(value) for name, value in given.items()}
     log, config = directory / "operator.log", directory / "operator.kubeconfig"
-    write_private(config, kubeconfig(world.cluster.url, await grant(world), world.cluster.ca_file))
+    write_private(config, kubeconfig((proxy or world.cluster).url, await grant(world), world.cluster.ca_file))
     with log.open("wb") as sink:
         process = await asyncio.create_subprocess_exec(
             sys.executable,
