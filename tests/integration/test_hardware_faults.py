@@ -164,11 +164,19 @@ async def test_an_operator_that_dies_is_followed_by_one_that_knows_no_less(
     async with corner(control_plane) as world, hardware(world) as gpus:
         async with operator(world) as first:
             await installed(gpus)
+            await first.kill()
+        await gpus.set_label("n1", "gpu", present=False)
+        async with operator(world) as second:
+            # It never saw the label, and holds what counted all the same. Only it can have said this.
+            await world.mirror.until("it is missed", lambda: "missing" in gpus.entry()["message"])
+            assert gpus.entry()["detectedNodes"] == [gpus.name("n1")]
             await gpus.delete_node("n1")
             await gpus.until_entry("Installing")
-            await first.kill()
+            await second.kill()
         async with operator(world):
             # It never saw the node. What was installed for it stays, and it returns as if nothing had been.
+            await gpus.until_entry("Unknown")
+            assert gpus.entry()["detectedNodes"] == []
             await quiet(world)
             assert world.activation("gpu"), "it was requested for the node that is gone"
             await gpus.node("n1", "gpu", slots=2)
