@@ -109,6 +109,17 @@ def assert_nothing_left(command: Command, address: tuple[str, int]) -> None:
     assert not (command.folder / "cluster").exists()
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="finds processes in /proc")
+def test_once_ends_well_when_the_default_appliance_is_ready_and_leaves_nothing(tmp_path: Path) -> None:
+    with running(tmp_path / "dev", "--once") as command:
+        command.until_said("starting the operator")
+        address = command.address()
+        assert command.ends() == 0, command.said
+
+    assert_nothing_left(command, address)
+    assert_the_shipped_folders_were_applied(command)
+
+
 @pytest.mark.req("MS-107")
 @pytest.mark.skipif(sys.platform != "linux", reason="finds processes in /proc")
 def test_it_shows_the_way_of_applications_and_palena_to_running_stays_until_it_is_interrupted_and_leaves_nothing(
