@@ -12,6 +12,8 @@ import pytest
 import structlog
 
 from hack.devcluster import CONTROL_PLANE, AuditUnavailableError, DevCluster
+from hack.devcluster.cluster import uses_existing_cluster
+from hack.devcluster.existing import ExistingCluster
 from tests.support import effort
 from tests.support.open_routes import watched_to_its_end
 from tests.support.world import definitions
@@ -42,7 +44,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     """
     for item in items:
         names = set(getattr(item, "fixturenames", ()))
-        if "control_plane" in names or any(item.path.is_relative_to(each) for each in ON_CLUSTERS):
+        if names & {"control_plane", "own_plane"} or any(
+            item.path.is_relative_to(each) for each in ON_CLUSTERS
+        ):
             item.add_marker(pytest.mark.cluster)
         if item.get_closest_marker("cluster") and any(item.path.is_relative_to(each) for each in WITHOUT):
             raise pytest.UsageError(f"{item.nodeid} needs a cluster; `make test` runs its folder without")
@@ -83,12 +87,15 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> Generator[None, bool | None, bool | None]:
+def pytest_runtest_call() -> Generator[None, None, None]:
     """A test that reads the audit log is skipped on a cluster whose audit log is not ours."""
     try:
         return (yield)
     except AuditUnavailableError as unavailable:
         pytest.skip(str(unavailable))
+
+
+pytest_runtest_setup = pytest_runtest_call  # its fixtures may read it as well
 
 
 @pytest.fixture(scope="session")
@@ -104,8 +111,28 @@ def routes_are_guarded() -> Iterator[None]:
         yield
 
 
+@pytest.fixture(scope="session", autouse=True)
+def existing_wanted() -> Iterator[bool]:
+    """What USE_EXISTING_CLUSTER says. It is for `control_plane` alone: no command that a test runs sees it."""
+    wanted = uses_existing_cluster()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.delenv("USE_EXISTING_CLUSTER", raising=False)
+        yield wanted
+
+
 @pytest.fixture(scope="session")
-def control_plane() -> Iterator[DevCluster]:
+def own_plane() -> Iterator[DevCluster]:
     """etcd and the API server with our kinds and Flux's: objects are validated, no controller acts on them."""
     with DevCluster.start(CONTROL_PLANE, definitions=definitions()) as cluster:
         yield cluster
+
+
+@pytest.fixture(scope="session")
+def control_plane(request: pytest.FixtureRequest, *, existing_wanted: bool) -> Iterator[DevCluster]:
+    """`own_plane`, or the user's cluster: not for a test that changes or removes what it has not made."""
+    if existing_wanted:
+        with ExistingCluster() as existing:
+            existing.apply(definitions())
+            yield existing
+    else:
+        yield request.getfixturevalue("own_plane")

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from rich.console import Console
 
-from hack.dev.appliance import Reader, definitions, install, settled
+from hack.dev.appliance import Reader, definitions, install, refuse_another_source, settled
 from hack.dev.apps import apps_of, chosen_apps
 from hack.dev.choices import Choices, catalog_of, chosen
 from hack.dev.follower import Follower
@@ -20,6 +20,8 @@ from hack.dev.options import parse
 from hack.dev.palena import install as install_palena
 from hack.devcluster import DevCluster, DevClusterError
 from hack.devcluster.build import Builder
+from hack.devcluster.cluster import uses_existing_cluster
+from hack.devcluster.existing import ExistingCluster
 from hack.devcluster.process import tail
 from hack.devcluster.rest import ApiError
 
@@ -100,6 +102,12 @@ def started(
 ) -> DevCluster:
     """The cluster that the choices need, its programs built where they are not; it ends with the stack."""
     builder = Builder()
+    if uses_existing_cluster():
+        existing = stack.enter_context(ExistingCluster(say, builder))
+        with explained(existing):
+            refuse_another_source(existing)
+            existing.apply(definitions(source, builder))
+        return existing
     builder.ensure(choices.programs)
     return stack.enter_context(
         DevCluster.start(

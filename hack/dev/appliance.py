@@ -19,7 +19,7 @@ from hack.dev.view import (
     of_static,
     phase_of,
 )
-from hack.devcluster import DevCluster, crd_files
+from hack.devcluster import DevCluster, DevClusterError, crd_files
 from hack.devcluster.build import Builder
 from hack.devcluster.rest import ApiError
 from hack.devcluster.waiting import wait_until
@@ -88,6 +88,21 @@ def git_repository() -> dict[str, Any]:
         "metadata": {"name": "flux-system", "namespace": FLUX_NAMESPACE},
         "spec": {"interval": "1m0s", "url": "https://example.com/magicstick.git", "ref": {"branch": "main"}},
     }
+
+
+def refuse_another_source(cluster: DevCluster) -> None:
+    """Raises DevClusterError where Flux follows somebody's repository, which `install` would replace."""
+    ours = git_repository()
+    try:
+        url = cluster.rest.get(cluster.rest.path_of(ours))["spec"]["url"]
+    except ApiError as error:
+        if error.code == HTTPStatus.NOT_FOUND:
+            return
+        raise
+    if url != ours["spec"]["url"]:
+        raise DevClusterError(
+            "this cluster's GitRepository flux-system would be replaced; unset USE_EXISTING_CLUSTER"
+        )
 
 
 def static_graph(source: Path = ROOT) -> list[dict[str, Any]]:

@@ -15,6 +15,7 @@ from hack.dev.operator import Account, Program
 from hack.dev.view import Picture
 from hack.devcluster import DevCluster
 from hack.devcluster.access import load
+from hack.devcluster.existing import ExistingCluster
 from hack.devcluster.rest import ApiError, Object
 
 EXAMPLES: Final = ROOT / "examples"
@@ -64,11 +65,12 @@ class ModelStage:
         self.catalog: ModelCatalog | None = None
         self._cluster, self._directory, self._say = cluster, directory, say
         self._to_apply = objects
+        self._to_start = not isinstance(cluster, ExistingCluster)  # whose LiteLLM we cannot reach
 
     @property
     def is_set(self) -> bool:
         """Whether nothing waits any more: there is no need to ask again."""
-        return not self._to_apply and self.catalog is not None
+        return not self._to_apply and not self._to_start
 
     def go_on(self, picture: Picture) -> None:
         """Apply the examples once there is a place for them, and start the catalog once it is installed."""
@@ -77,9 +79,10 @@ class ModelStage:
             self._cluster.apply(self._to_apply)
             self._to_apply = []
         ready = any(row.module == CATALOG_MODULE and row.phase == "Ready" for row in picture.rows)
-        if self.catalog is None and ready and (key := master_key(self._cluster)):
+        if self._to_start and ready and (key := master_key(self._cluster)):
             self._say("starting the model catalog with its own service account")
             self.catalog = ModelCatalog(self._cluster, self._directory, key)
+            self._to_start = False
 
     def stop(self) -> None:
         """End the catalog."""

@@ -118,8 +118,7 @@ class DevCluster(ClusterAccess):
         What a first start writes, and the definitions of kinds, come from a seed in the cache, which is
         made when it is not there yet (see `hack.devcluster.seeds`).
 
-        With USE_EXISTING_CLUSTER=1 in the environment nothing is started, and the result is bound to the
-        current kubeconfig instead.
+        It is always a cluster of its own, which may be broken at will; for another see `ExistingCluster`.
 
         Args:
             components: CONTROL_PLANE, WITH_CONTROLLERS, FULL, WITH_ACTORS, or any other selection; the
@@ -140,12 +139,6 @@ class DevCluster(ClusterAccess):
             rest.ApiError: the server refused a definition.
         """
         builder = builder or Builder()
-        if uses_existing_cluster():
-            from hack.devcluster.existing import ExistingCluster  # noqa: PLC0415 - it builds on this class
-
-            existing = ExistingCluster(log, builder)
-            existing.apply(definitions)
-            return existing
         components = tuple(each for each in Component if each in {*CONTROL_PLANE, *components})
         binaries = builder.ensure(programs_of(components))
         directory = directory or Path(tempfile.mkdtemp(prefix="magicstick-devcluster-"))

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Makes a kind cluster with Flux in it and says how to run the tests on it.
+# Makes a kind cluster and says how to run the tests on it.
 #
-# Unverified: written from the documentation of kind and Flux, and not run by the project. The tests are run
+# Unverified: written from the documentation of kind, and not run by the project. The tests are run
 # on hack/devcluster, which needs no containers; corrections from people who use kind are welcome.
 #
-# Needs: docker, kind, kubectl, flux. Usage: hack/kind/up.sh [up|down]
+# Needs: docker, kind. Usage: hack/kind/up.sh [up|down]
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -20,19 +20,18 @@ need() {
 }
 
 up() {
-  need docker kind kubectl flux
+  need docker kind
   mkdir -p "$(dirname "$kubeconfig")"
   if ! kind get clusters | grep -qx "$name"; then
     kind create cluster --config "$here/cluster.yaml" --image "$image" --kubeconfig "$kubeconfig" --wait 120s
   fi
-  # Both controllers are the real ones here; the Git source must be reachable from inside of the cluster.
-  flux install --kubeconfig "$kubeconfig" --components=source-controller,kustomize-controller,helm-controller
+  # No Flux: the tests install its kinds and play it, and a real one would contradict them.
   cat <<TEXT
 ready. Run the tests on it:
 
   USE_EXISTING_CLUSTER=1 KUBECONFIG=$kubeconfig make test
 
-Tests that read the audit log are skipped there; those that play nodes need kwok in the cluster.
+What runs there and what is skipped: README.md, "On a cluster of yours".
 Remove it with: hack/kind/up.sh down
 TEXT
 }

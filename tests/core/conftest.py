@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 
+from hack.devcluster import DevCluster
 from magicstick.kube.client import Client
 from magicstick.kube.config import ClusterConfig
 from tests.support.apiserver import ScriptedServer
@@ -27,3 +28,9 @@ async def client(server: ScriptedServer) -> AsyncIterator[Client]:
 async def watching(client: Client) -> AsyncIterator[Start]:
     async with starting(client) as start:
         yield start
+
+
+@pytest.fixture(scope="session")
+def control_plane(own_plane: DevCluster) -> DevCluster:
+    """Never an existing cluster: these tests count objects and events, to which its controllers would add."""
+    return own_plane

@@ -16,9 +16,3 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if item.path.is_relative_to(HERE) and item.get_closest_marker("cluster"):
             item.add_marker(skip)
-
-
-@pytest.fixture(autouse=True)
-def own_cluster(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The other tests here start nothing but would be told otherwise by the user's environment."""
-    monkeypatch.delenv("USE_EXISTING_CLUSTER", raising=False)

@@ -13,11 +13,17 @@ from pathlib import Path
 
 import pytest
 
+from hack.dev.appliance import git_repository, namespace, refuse_another_source
 from hack.devcluster import CONTROL_PLANE, AuditUnavailableError, Component, DevCluster, DevClusterError
 from hack.devcluster.cluster import ComponentDiedError
+from hack.devcluster.existing import ExistingCluster
 from hack.devcluster.layout import LOOPBACK, Ports
 from hack.devcluster.rest import ApiError, Object, Rest
 from hack.devcluster.waiting import wait_until
+from tests.support.instance_scene import definition
+from tests.support.rights import user
+from tests.support.scene import scene
+from tests.support.world import AGENT, install_kinds
 
 pytestmark = [pytest.mark.cluster, pytest.mark.lasts(70)]
 
@@ -385,19 +391,49 @@ def test_a_component_that_cannot_start_is_reported_with_its_log(tmp_path: Path) 
     assert not (tmp_path / "cluster").exists()
 
 
-class TestExistingCluster:
-    @pytest.fixture
-    def existing(self, own: DevCluster, monkeypatch: pytest.MonkeyPatch) -> Iterator[DevCluster]:
-        monkeypatch.setenv("USE_EXISTING_CLUSTER", "1")
-        monkeypatch.setenv("KUBECONFIG", str(own.kubeconfig))
-        with DevCluster.start(CONTROL_PLANE, log=lambda _: None) as cluster:
-            yield cluster
+def bound_to(kubeconfig: Path | str) -> ExistingCluster:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("KUBECONFIG", str(kubeconfig))
+        return ExistingCluster()
 
+
+@pytest.fixture(scope="module")
+def existing(own: DevCluster) -> Iterator[DevCluster]:
+    with bound_to(own.kubeconfig) as cluster:
+        yield cluster
+
+
+class TestExistingCluster:
     def test_it_is_the_cluster_of_the_current_kubeconfig(self, own: DevCluster, existing: DevCluster) -> None:
-        existing.apply(config_map("through-the-proxy", a="b"))
-        assert own.rest.get(f"{CONFIG_MAPS}/through-the-proxy")["data"] == {"a": "b"}
-        assert existing.kubeconfig == own.kubeconfig
+        existing.apply(config_map("from-outside", a="b"))
+        assert own.rest.get(f"{CONFIG_MAPS}/from-outside")["data"] == {"a": "b"}
         existing.wait_ready()
+
+    @pytest.mark.anyio
+    async def test_an_operator_runs_in_a_corner_of_it_under_its_own_account(
+        self, own: DevCluster, existing: DevCluster
+    ) -> None:
+        mark = own.audit_mark()
+        async with scene(existing) as world:
+            await world.activate("alpha")
+            await world.until_phase("alpha", "Ready")
+        assert {each.user for each in own.audit(AGENT, mark)} == {user(world)}
+
+    def test_a_foreign_definition_stays_as_it_is(self, own: DevCluster, existing: DevCluster) -> None:
+        crd = definition("reals", "example.com")
+        (real,) = own.apply(crd)
+        crd["spec"]["versions"][0]["schema"] = {"openAPIV3Schema": {"type": "object"}}
+        existing.apply(crd)
+        assert own.rest.get(own.rest.path_of(crd))["spec"] == real["spec"]
+
+    def test_make_dev_does_not_take_over_its_flux(self, existing: DevCluster) -> None:
+        install_kinds(existing)
+        refuse_another_source(existing)
+        theirs = git_repository()
+        theirs["spec"]["url"] = "https://example.com/theirs.git"
+        existing.apply([namespace("flux-system"), theirs])
+        with pytest.raises(DevClusterError, match="would be replaced"):
+            refuse_another_source(existing)
 
     def test_its_audit_log_is_not_ours(self, existing: DevCluster) -> None:
         with pytest.raises(AuditUnavailableError):
@@ -411,19 +447,19 @@ class TestExistingCluster:
                 forbidden()
         assert existing.alive() == {}
 
-    def test_one_kubeconfig_is_taken_and_it_must_exist(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setenv("USE_EXISTING_CLUSTER", "1")
-        monkeypatch.setenv("KUBECONFIG", "/nowhere/a:/nowhere/b")
+    def test_one_kubeconfig_is_taken_and_it_must_exist(self) -> None:
         with pytest.raises(DevClusterError, match="names several files"):
-            DevCluster.start()
-        monkeypatch.setenv("KUBECONFIG", "/nowhere/a")
-        with pytest.raises(DevClusterError, match="proxy did not start with /nowhere/a"):
-            DevCluster.start()
+            bound_to("/nowhere/a:/nowhere/b")
+        with pytest.raises(DevClusterError, match="/nowhere/a"):
+            bound_to("/nowhere/a")
 
-    def test_stopping_leaves_the_cluster_alone(self, own: DevCluster, existing: DevCluster) -> None:
-        existing.stop()
-        with pytest.raises(ApiError):
-            existing.rest.get("/version")
+    def test_stopping_leaves_the_cluster_and_no_credentials(self, own: DevCluster) -> None:
+        paths = ("/api/v1/serviceaccounts", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings")
+        before = [own.rest.get(path)["items"] for path in paths]
+        with bound_to(own.kubeconfig) as cluster:
+            assert cluster.kubeconfig.exists()
+        assert not cluster.directory.exists()
+        assert [own.rest.get(path)["items"] for path in paths] == before
         assert own.rest.get("/readyz") == {"text": "ok"}
 
 

@@ -19,10 +19,13 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mappin
 from datetime import UTC, datetime
 from typing import Any, Final
 
+import pytest
+
 from hack.bare import BareClient
 from hack.devcluster import DevCluster
 from hack.devcluster.actors.litellm import LiteLlmActor
 from hack.devcluster.audit import AuditMark, AuditRecord
+from hack.devcluster.existing import ExistingCluster
 from magicstick.kube.config import ClusterConfig
 from magicstick.model_catalog.program import ModelCatalog
 from magicstick.model_catalog.settings import CatalogSettings
@@ -377,6 +380,8 @@ class CatalogWorld:
 @contextlib.asynccontextmanager
 async def scene(cluster: DevCluster, *, patches: bool = True) -> AsyncIterator[CatalogWorld]:
     """A furnished corner, and the oracles at its end."""
+    if isinstance(cluster, ExistingCluster):
+        pytest.skip("replaces and removes definitions of KubeAI and KubeOpenCode, which may be real here")
     await asyncio.to_thread(install_kinds, cluster)
     await asyncio.to_thread(cluster.apply, [dict(MODELS), template_definition()])
     async with (

@@ -8,9 +8,11 @@ from typing import Any
 
 from hack.devcluster import DevCluster
 from hack.devcluster.audit import AuditMark, AuditRecord
+from hack.devcluster.existing import ExistingCluster
 from magicstick.api.labels import MANAGED_BY, MODULE, OPERATOR
 from magicstick.runtime.conditions import check_conditions
 from tests.support.mirror import Object
+from tests.support.polling import until
 from tests.support.world import World
 
 QUIET_S = 1.5
@@ -90,8 +92,17 @@ async def silence(
 
 
 async def quiet(world: World) -> None:
-    """Wait until no operator writes anything in this corner any more."""
-    await silence(world.cluster, world.operator_writes)
+    """Wait until no operator writes anything in this corner any more; without an audit log, changes anything."""
+
+    async def unchanged() -> bool:
+        before = len(world.mirror.history)
+        await asyncio.sleep(QUIET_S)  # as in `silence`
+        return len(world.mirror.history) == before
+
+    if isinstance(world.cluster, ExistingCluster):
+        await until("it rests", unchanged, deadline_s=SETTLE_S)
+    else:
+        await silence(world.cluster, world.operator_writes)
 
 
 async def assert_settled(world: World) -> None:

@@ -17,6 +17,7 @@ from urllib.parse import parse_qs, urlsplit
 from hack.devcluster import DevCluster
 from hack.devcluster.actors.flux import Verdict, applied
 from hack.devcluster.audit import AuditMark, AuditRecord
+from hack.devcluster.existing import ExistingCluster
 from tests.support.mirror import Object
 from tests.support.operator import operator
 from tests.support.oracles import assert_settled, told
@@ -53,13 +54,14 @@ async def scene(
     `before` makes what the operator has to find when it starts. What is changed later it may see after
     something of another kind that was changed later still, since each kind has a watch of its own.
     """
-    mark = cluster.audit_mark()
+    mark = None if isinstance(cluster, ExistingCluster) else cluster.audit_mark()
     async with corner(cluster) as world:
         await before(world)
         async with operator(world):
             yield world
             await assert_settled(world)
-    assert_honest_writes(world.operator_writes(mark))
+    if mark is not None:
+        assert_honest_writes(world.operator_writes(mark))
 
 
 def assert_honest_writes(
