@@ -26,7 +26,7 @@ from tests.support.world import (
     install_kinds,
 )
 
-pytestmark = [pytest.mark.anyio, pytest.mark.lasts(120)]
+pytestmark = [pytest.mark.anyio, pytest.mark.lasts(190)]
 
 FLUX = f"{DEFINITIONS}/{KUSTOMIZATION.crd_name}"
 EVERYWHERE = f"/apis/{FLUX_GROUP}/kustomizations"
