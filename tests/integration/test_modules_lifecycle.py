@@ -389,7 +389,10 @@ async def test_a_users_own_suspension_is_taken_back(control_plane: DevCluster) -
         await world.activate("alpha")
         await world.until_phase("alpha", "Ready")
         await world.client.merge(f"{world.kustomizations}/app-alpha", {"spec": {"suspend": True}})
-        await world.mirror.until("it is seen", lambda: spec(world, "app-alpha")["suspend"] is True)
+        # In the history, since it may be taken back before anybody looks.
+        await world.mirror.until(
+            "it is seen", lambda: any(each["spec"].get("suspend") for _, _, each in world.mirror.history)
+        )
 
         await world.mirror.until("it is resumed", lambda: spec(world, "app-alpha")["suspend"] is False)
         await world.until_phase("alpha", "Ready")
