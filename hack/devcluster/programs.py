@@ -172,17 +172,17 @@ ON_LOOPBACK = (
 
 # In the order of need: what a test of the control plane waits for comes first.
 PROGRAMS: tuple[Program, ...] = (
-    Program("etcd", SHARED, "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3", 40, 700),
+    Program("etcd", SHARED, "go.etcd.io/etcd/server/v3", "go.etcd.io/etcd/server/v3", 90, 700),
     _kubernetes("kube-apiserver", 210, 3000),
-    _kubernetes("kubectl", 20, 400),
-    _kubernetes("kube-controller-manager", 55, 700),
+    _kubernetes("kubectl", 25, 400),
+    _kubernetes("kube-controller-manager", 65, 700),
     _kubernetes("kube-scheduler", 10, 400),
     Program(
         "kwok",
         SHARED,
         "sigs.k8s.io/kwok",
         "sigs.k8s.io/kwok/cmd/kwok",
-        55,
+        15,
         1000,
         files=(
             ForeignFiles(
@@ -205,7 +205,7 @@ PROGRAMS: tuple[Program, ...] = (
         SHARED,
         "github.com/fluxcd/kustomize-controller",
         "github.com/fluxcd/kustomize-controller",
-        145,
+        90,
         1700,
     ),
     Program(
@@ -213,12 +213,12 @@ PROGRAMS: tuple[Program, ...] = (
         SHARED,
         ENVOY_GATEWAY,
         f"{ENVOY_GATEWAY}/cmd/envoy-gateway",
-        330,
+        65,
         1700,
         adaptations=ON_LOOPBACK,
     ),
     # Installs the charts of instances in a cluster with actors, and renders them in tests.
-    Program("helm", SHARED, "helm.sh/helm/v4", "helm.sh/helm/v4/cmd/helm", 50, 900),
+    Program("helm", SHARED, "helm.sh/helm/v4", "helm.sh/helm/v4/cmd/helm", 20, 900),
     # Last in the table but quick: a test of the control plane may want the kinds without their controller.
     Program(
         "flux-crds",
@@ -237,7 +237,7 @@ PROGRAMS: tuple[Program, ...] = (
         SHARED,
         "github.com/fluxcd/helm-controller/api",
         "sigs.k8s.io/controller-tools/cmd/controller-gen",
-        35,
+        10,
         250,
         definitions=GeneratedDefinitions(("github.com/fluxcd/helm-controller/api/v2",), "crds"),
     ),

@@ -500,7 +500,7 @@ def test_without_a_terminal_a_line_appears_every_half_minute() -> None:
             task.packages(count)
     lines = screen.getvalue().splitlines()
     assert [line for line in lines if "compiled" in line] == [
-        f"[1/3] etcd {ETCD.version}: {count} packages compiled, {said}; a first build takes about 40 s on two cores"
+        f"[1/3] etcd {ETCD.version}: {count} packages compiled, {said}; a first build takes about 90 s on two cores"
         for count, said in ((30, "30 s"), (60, "1 min 0 s"))
     ]
     assert lines[-1] == f"[1/3] etcd {ETCD.version}: built in 1 min 9 s, 2 to go"
