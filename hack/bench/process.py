@@ -54,6 +54,13 @@ class Operator:
         """Processor seconds used so far."""
         return cpu_s(self.process.pid)
 
+    async def idle(self) -> None:
+        """Wait until it has used no processor time for a few of the steps in which that is counted."""
+        before = None
+        while (used := self.cpu_s()) != before:
+            before = used
+            await asyncio.sleep(0.03)  # polls a foreign process that has no other way to tell
+
     async def ready(self) -> float:
         """Wait until /readyz says yes; the seconds since the start."""
         deadline = time.monotonic() + DEADLINE_S

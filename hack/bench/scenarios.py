@@ -174,6 +174,7 @@ async def _settled(running: Operator, count: int) -> float:
     """Seconds from the start until every module was looked at and the queues are empty."""
     async with aiohttp.ClientSession() as session:
         while True:
+            await running.idle()  # rendering metrics meanwhile would take the time that is measured
             async with session.get(f"http://127.0.0.1:{running.metrics_port}/metrics") as answer:
                 values = _metrics(await answer.text())
             passes = sum(
@@ -184,7 +185,6 @@ async def _settled(running: Operator, count: int) -> float:
             depth = sum(value for name, value in values.items() if name.startswith("workqueue_depth{"))
             if passes >= count and depth == 0:
                 return time.perf_counter() - running.started
-            await asyncio.sleep(0.02)  # polls a foreign process that has no other way to tell
 
 
 def _metrics(text: str) -> dict[str, float]:
