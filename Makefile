@@ -79,7 +79,7 @@ test: lint ## lint, then all tests, on a real control plane where they need one
 	  $(WITHOUT) -m "not cluster and not alone" -o cache_dir=.pytest_cache/without $(ARGS) \
 	  -- $(ON_CLUSTERS) -m "cluster and not alone" $(SIDE_BY_SIDE) $(ARGS)
 
-test-unit: $(STAMP) ## the tests that need no cluster, save those that measure (a minute on two processors)
+test-unit: $(STAMP) ## the tests that need no cluster, save those that measure (a minute or two)
 	@$(PYTEST) $(UNIT) -m "not cluster and not alone" --numprocesses auto --maxprocesses 4 --dist loadfile $(ARGS)
 
 lint: $(STAMP) ## ruff, mypy --strict, import-linter
