@@ -87,7 +87,9 @@ class Go:
         """
         flags = [*BUILD_FLAGS, "-v", f"-ldflags={program.ldflags}", f"-o={output}"]
         command = [str(self.binary), "build", *flags, program.package]
-        if _follow(command, folder, _environment(), log, on_package):
+        # What an interrupted Go leaves goes with the unfinished program, on a disk whose space was checked.
+        environment = {**_environment(), "GOTMPDIR": str(output.parent.absolute())}
+        if _follow(command, folder, environment, log, on_package):
             raise BuildError(explain(program, log.read_text(), log))
 
     @contextmanager
