@@ -36,12 +36,20 @@ print(json.dumps({"modules": list(sys.modules), "cpu_s": time.process_time(), "r
 """
 
 
+TRANSPORT = "import aiohttp, json, time; print(json.dumps({'cpu_s': time.process_time()}))"
+TRANSPORT_TIMES = 1.8
+ROUNDS = 15
+
+
+def weight_of(program: str) -> Any:
+    command = (sys.executable, "-W", "error", "-c", program)
+    return json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout)
+
+
 @cache
 def weights() -> list[dict[str, Any]]:
     """Of a few processes that loaded a kubeconfig each."""
-    command = (sys.executable, "-W", "error", "-c", PROGRAM)
-    runs = [subprocess.run(command, check=True, capture_output=True, text=True) for _ in range(3)]
-    return [json.loads(run.stdout) for run in runs]
+    return [weight_of(PROGRAM) for _ in range(3)]
 
 
 def test_the_generated_models_are_never_imported() -> None:
@@ -57,8 +65,14 @@ def test_the_client_is_small() -> None:
 
 
 def test_the_client_loads_quickly() -> None:
-    """Processor time of the best run, interpreter included, so that a busy machine changes nothing."""
-    assert min(weight["cpu_s"] for weight in weights()) <= 0.4
+    """Processor time beside that of importing aiohttp alone, in turns, so that a slow machine changes nothing."""
+    ours, transport = [], []
+    for _ in range(ROUNDS):
+        ours.append(weight_of(PROGRAM)["cpu_s"])
+        transport.append(weight_of(TRANSPORT)["cpu_s"])
+        if len(ours) > 2 and min(ours) <= TRANSPORT_TIMES * min(transport):
+            return
+    pytest.fail(f"{min(ours):.3f} s, where aiohttp takes {min(transport):.3f} s")
 
 
 def test_the_library_that_was_imported_the_ordinary_way_is_left_alone() -> None:
